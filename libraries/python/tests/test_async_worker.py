@@ -90,6 +90,26 @@ def test_plain_workers_handler_can_use_an_engine_that_no_other_loop_uses(url, na
         assert eventually(lambda: len(seen) == 2 and seen) == [1, 1]
 
 
+def test_plain_worker_names_async_worker_if_a_handler_uses_the_loops_asyncpg_pool(url, name, append, fails_with):
+    async def main():
+        async with asyncpg.create_pool(url, min_size=1, max_size=1) as pool:
+            worker = inorder.Worker(url, name)
+            worker.on(f"job.{name}.a")(lambda event: pool.execute("SELECT pg_sleep(1)"))
+            with worker:
+                assert await asyncio.to_thread(fails_with, "AsyncWorker")
+            return await pool.fetchval("SELECT 2")
+
+    append("a")
+    assert asyncio.run(main()) == 2
+
+
+def test_plain_worker_names_async_worker_if_connect_is_asynchronous(url, name, eventually):
+    worker = inorder.Worker(url, name, connect=async_sessionmaker(create_async_engine(with_asyncpg(url))))
+    worker.on(f"job.{name}.a")(lambda event: None)
+    with worker:
+        assert "AsyncWorker" in str(eventually(lambda: worker.outage))
+
+
 def run(worker, until):
     async def main():
         async with worker:

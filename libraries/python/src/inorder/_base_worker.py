@@ -13,9 +13,8 @@ from typing import Any, Literal, TypedDict
 from typing_extensions import Unpack
 
 from ._adapters import driver_for
-from ._awaiting import entered
 from ._calls import Call, log
-from ._connections import Connections
+from ._connections import Connections, borrow
 from ._driver import Driver, Native
 from ._events import Event
 from ._frameworks import observe_sqlalchemy
@@ -205,7 +204,7 @@ class BaseWorker(Handlers, ABC):
         """Yields the handlers' `db`, its driver, and the value for the watchdog's mark."""
         with self._watchdog.lease(replace=self._replace) as lease:
             try:
-                async with entered(self._connect()) as db:
+                async with borrow(self._connect, is_async=self._is_async) as db:
                     driver = driver_for(db, is_async=self._is_async)
                     if isinstance(driver, Native):  # Its BEGIN already waits for the server.
                         lease.attach(await driver.native())

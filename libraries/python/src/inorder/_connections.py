@@ -4,13 +4,13 @@ import importlib.util
 import os
 import re
 from abc import ABC, abstractmethod
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, suppress
+from collections.abc import AsyncIterator, Callable
+from contextlib import AbstractAsyncContextManager, asynccontextmanager, suppress
 from typing import Any
 from urllib.parse import unquote, urlsplit
 
 from ._adapters import native_for
-from ._awaiting import done
+from ._awaiting import done, entered
 from ._driver import Native
 
 # Without these, a server that vanishes would hold a worker for hours.
@@ -62,6 +62,17 @@ class Connections(ABC):
         with suppress(IndexError):
             while True:
                 await _close(self._idle.pop())
+
+
+def borrow(connect: Callable[[], Any], *, is_async: bool) -> AbstractAsyncContextManager[Any]:
+    """Lends a connection or session from the package's `Connections`, or from the application's `connect`."""
+    manager = connect()
+    if not isinstance(connect, Connections) and not hasattr(manager, "__aenter__" if is_async else "__enter__"):
+        raise TypeError(
+            f"connect returned {type(manager)}, but must return a context manager: a blocking one for Worker and"
+            " receive, or an asynchronous one for AsyncWorker and receive_async"
+        )
+    return entered(manager)
 
 
 async def _close(db: Any) -> None:

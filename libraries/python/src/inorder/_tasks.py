@@ -2,6 +2,7 @@
 
 import asyncio
 import inspect
+import re
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from typing import Any
@@ -26,7 +27,7 @@ async def on_own_loop(handler: Awaitable[object], call: Call) -> object:
     try:
         result = await handler
     except Exception as error:
-        if any(text in str(error) for text in ("a different loop", "a different event loop", "Event loop is closed")):
+        if re.search("a different (event )?loop|Event loop is closed", f"{error} {error.__context__}"):
             raise RuntimeError(OTHER_LOOP) from error
         raise
     await _finish(lambda: asyncio.all_tasks() - {asyncio.current_task()})

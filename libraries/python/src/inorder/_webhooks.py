@@ -8,8 +8,8 @@ from decimal import Decimal
 from typing import Any
 
 from ._adapters import driver_for
-from ._awaiting import entered, finish
-from ._connections import Connections, connections_to
+from ._awaiting import finish
+from ._connections import Connections, borrow, connections_to
 from ._driver import Driver
 from ._errors import InvalidWebhook
 from ._events import Event, payload_json
@@ -137,7 +137,7 @@ class Webhooks(Receiver):
             return await self._receive(self._connect, event, key, is_async=True)
 
     async def _receive(self, connect: Any, event: Event[Any], key: dict[str, str], *, is_async: bool) -> bool:
-        async with entered(connect()) as db:
+        async with borrow(connect, is_async=is_async) as db:
             return await self._in_postgres(driver_for(db, is_async=is_async), event, key)
 
     def _database(self) -> str:
