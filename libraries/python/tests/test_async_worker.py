@@ -94,7 +94,7 @@ def test_plain_worker_names_async_worker_if_a_handler_uses_the_loops_asyncpg_poo
     async def main():
         async with asyncpg.create_pool(url, min_size=1, max_size=1) as pool:
             worker = inorder.Worker(url, name)
-            worker.on(f"job.{name}.a")(lambda event: pool.execute("SELECT pg_sleep(1)"))
+            worker.on(f"job.{name}.a")(lambda event: pool.execute("SELECT 1"))
             with worker:
                 assert await asyncio.to_thread(fails_with, "AsyncWorker")
             return await pool.fetchval("SELECT 2")

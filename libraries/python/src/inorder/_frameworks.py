@@ -10,10 +10,6 @@ from typing import Any
 
 from ._calls import Call, current_call
 
-OTHER_LOOP = (
-    "The handler uses a connection or client of the application's event loop, but runs on a loop of its own."
-    " Use inorder.AsyncWorker, or receive_async for webhooks, and pass your async_sessionmaker or pool as connect"
-)
 _WRITE = re.compile(
     r"(?:\s|/\*[^*]*\*/|--[^\n]*\n)*(?:WITH\b[^']*?[()]\s*)?(?:INSERT\s+INTO|UPDATE|DELETE\s+FROM|MERGE\s+INTO|TRUNCATE)\s",
     re.IGNORECASE,
@@ -75,35 +71,10 @@ def _before_django_statement(execute: Callable[..., Any], sql: Any, params: Any,
 def _listen_to_sqlalchemy() -> None:
     from sqlalchemy import event
     from sqlalchemy.engine import Engine
-    from sqlalchemy.pool import Pool
 
     event.listen(Engine, "before_cursor_execute", _before_sqlalchemy_statement)
-    event.listen(Pool, "checkout", _refuse_connection_of_other_loop)
-    event.listen(Pool, "checkin", _close_connection_of_ending_loop)
 
 
 def _before_sqlalchemy_statement(connection: Any, cursor: Any, sql: str, *_: object) -> None:
     if (call := current_call()) and _WRITE.match(sql):
         call.note_write(connection.connection.driver_connection, "SQLAlchemy", str(connection.engine.url.database))
-
-
-def _loop_of(record: Any) -> Any:
-    """A connection of asyncpg works only on the loop that opened it."""
-    return getattr(record.driver_connection, "_loop", None)
-
-
-def _refuse_connection_of_other_loop(dbapi_connection: Any, record: Any, proxy: Any) -> None:
-    if not ((call := current_call()) and call.own_loop and (loop := _loop_of(record))):
-        return
-    if loop is not call.own_loop:
-        connection, record.record_info["inorder_shared"] = record.driver_connection, True
-        record.dbapi_connection = proxy.dbapi_connection = None  # The pool would close it on this loop.
-        if not loop.is_closed():
-            loop.call_soon_threadsafe(getattr(connection, "terminate", connection.close))
-    if "inorder_shared" in record.record_info:
-        call.refuse(OTHER_LOOP)
-
-
-def _close_connection_of_ending_loop(dbapi_connection: Any, record: Any) -> None:
-    if (call := current_call()) and call.own_loop and _loop_of(record) is call.own_loop:
-        record.invalidate()

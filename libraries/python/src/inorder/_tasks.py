@@ -3,12 +3,13 @@
 import asyncio
 import inspect
 import re
+import traceback
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from typing import Any
 
 from ._calls import Call
-from ._frameworks import OTHER_LOOP
+from ._pools import OTHER_LOOP, protect_pools
 
 _TIMEOUT = 5
 _LEFT = "The handler returned, but left {} running; await or cancel its tasks"
@@ -22,12 +23,14 @@ async def on_own_loop(handler: Awaitable[object], call: Call) -> object:
         tasks.append(asyncio.Task(coroutine, loop=loop, **options))
         return tasks[-1]
 
+    protect_pools()
     call.own_loop = asyncio.get_running_loop()
     call.own_loop.set_task_factory(create_task)
     try:
         result = await handler
     except Exception as error:
-        if re.search("a different (event )?loop|Event loop is closed", f"{error} {error.__context__}"):
+        # Libraries fail again while they clean up, so the cause can be anywhere in the chain.
+        if re.search("a different (event )?loop|Event loop is closed", "".join(traceback.format_exception(error))):
             raise RuntimeError(OTHER_LOOP) from error
         raise
     await _finish(lambda: asyncio.all_tasks() - {asyncio.current_task()})
