@@ -19,6 +19,6 @@ updates:
     schedule:
       interval: weekly
   - package-ecosystem: npm
-    directories: [/build/lint, /libraries/typescript, /examples/agent, /examples/payment-service]
+    directories: [/build/lint, /libraries/typescript, /libraries/typescript/test, /examples/agent, /examples/drizzle, /examples/payment-service]
     schedule:
       interval: monthly

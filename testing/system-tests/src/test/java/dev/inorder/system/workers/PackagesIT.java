@@ -72,6 +72,18 @@ class PackagesIT {
   }
 
   @Test
+  void drizzleExamplePassesItsTest(@TempDir Path folder) {
+    var script =
+        """
+        "$CHECKOUT/build/typescript" examples/drizzle
+        cd "$CHECKOUT/examples/drizzle" && PATH="$CHECKOUT:$PATH" NO_COLOR=1 npm test
+        """;
+    var url = PostgresServer.newDatabase("template1").substring("jdbc:".length());
+
+    assertThat(Packages.run(folder, script, Map.of("DATABASE_URL", url))).contains("1 passed");
+  }
+
+  @Test
   void agentResumesAndEachStepTakesEffectOnceAndInOrder(@TempDir Path folder) {
     var output = Packages.run(folder, "\"$CHECKOUT/examples/agent/run\"", Map.of());
 

@@ -71,6 +71,17 @@ class PythonExamplesIT {
         "fastapi", () -> start("fastapi", "-m uvicorn main:app --port " + port));
   }
 
+  @Test
+  void examplesPassTheirTests() {
+    var python = "PATH=\"$CHECKOUT:$PATH\" \"$PYTHON\" ";
+    var pytest = "-m pytest -q -p no:django -p no:cacheprovider";
+
+    assertThat(Packages.run(EXAMPLES.resolve("django"), python + "manage.py test", variables()))
+        .contains("Ran 1 test");
+    assertThat(Packages.run(EXAMPLES.resolve("fastapi"), python + pytest, variables()))
+        .contains("1 passed");
+  }
+
   private void assertEachOrderIsBilledOnce(String example, Supplier<Handler> startWorker)
       throws IOException {
     var variables = new Settings(Map.of("DATABASE_URL", database, "INORDER_PORT", "0"));
