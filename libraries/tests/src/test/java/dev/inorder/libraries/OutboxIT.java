@@ -173,6 +173,22 @@ x | order placed | {} | 1 | /kind
   }
 
   @Test
+  void refusalOfTheDatabaseFailsTheTransactionUnlessASavepointIsRestored() throws SQLException {
+    outbox.append(connection, placed);
+    var savepoint = connection.setSavepoint();
+    assertThat(refusal(placed).reason()).isEqualTo(Reason.INVALID_TRANSITION);
+    connection.rollback(savepoint);
+    connection.commit();
+
+    outbox.append(connection, flow, "order.paid", "{}");
+    assertThat(refusal(placed).reason()).isEqualTo(Reason.INVALID_TRANSITION);
+    // As after any SQL error, the driver rolls back here and reports nothing. The manual says so.
+    connection.commit();
+
+    assertThat(Stack.committed(flow)).singleElement().asString().contains("order.placed");
+  }
+
+  @Test
   void outdatedDefinitionNeitherRefusesNorAdmits() throws SQLException {
     var definition = "{\"type\":\"" + flow + "\",\"events\":{%s}}";
     Stack.register(flow, definition.formatted("\"a\":{\"1\":{}}"));
