@@ -111,6 +111,13 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The last version under the Apache licence. -->
+    <dependency>
+      <groupId>org.liquibase</groupId>
+      <artifactId>liquibase-core</artifactId>
+      <version>4.31.1</version>
+      <scope>test</scope>
+    </dependency>
     <!-- The services run from their own jars; these only build them first. -->
     <dependency>
       <groupId>dev.inorder</groupId>
@@ -214,6 +221,7 @@
                   <expected.boot>${spring-boot.version}</expected.boot>
                   <!-- Its own tests switch it on. -->
                   <inorder.embedded.enabled>false</inorder.embedded.enabled>
+                  <liquibase.analytics.enabled>false</liquibase.analytics.enabled>
                 </systemPropertyVariables>
               </configuration>
             </execution>

@@ -1,9 +1,5 @@
 package dev.inorder.client;
 
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -42,24 +38,24 @@ final class Batch {
       if (shared.shutdown().hasBegun()) {
         return;
       }
-      var taken = shared.inbox().take(connection, limit);
-      events = taken.events();
+      events = shared.inbox().take(connection, limit);
       isPartial = events.size() < limit && events.stream().allMatch(event -> event.attempt() <= 1);
       if (events.size() == limit) {
         // More may be waiting, which another thread can handle meanwhile.
         shared.wakeup().nudge();
       }
       if (!events.isEmpty()) {
-        handle(connection);
-        shared.inbox().requireIntact(connection, taken, shared.log()::committedEarly);
+        var guard = new BatchGuard(connection);
+        handle(connection, guard);
+        shared.transactions().beforeCommit(connection, last -> guard.release());
       }
     } finally {
       use(null);
     }
   }
 
-  private void handle(Connection connection) throws Exception {
-    var guarded = GuardedConnection.of(connection);
+  private void handle(Connection connection, BatchGuard guard) throws Exception {
+    var guarded = guard.forHandler();
     try {
       long latest = 0;
       for (int done = 0; done < events.size(); done++) {
@@ -71,6 +67,7 @@ final class Batch {
         latest = System.nanoTime() - before;
         handling = handling.plusNanos(latest);
         requireNotAborted();
+        guard.requireOpen();
       }
       running = null;
     } catch (Exception | Error e) {
@@ -160,42 +157,6 @@ final class Batch {
   private void requireNotAborted() throws SQLException {
     if (isAborted) {
       throw new SQLException("The batch cannot finish within the shutdown timeout", "57014");
-    }
-  }
-
-  /** Keeps a handler from ending the transaction, which holds other events too. */
-  record GuardedConnection(Connection target) implements InvocationHandler {
-    static Connection of(Connection target) {
-      return (Connection)
-          Proxy.newProxyInstance(
-              GuardedConnection.class.getClassLoader(),
-              new Class<?>[] {Connection.class},
-              new GuardedConnection(target));
-    }
-
-    @Override
-    @SuppressWarnings("ReferenceEquality")
-    public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
-        throws Throwable {
-      var name = method.getName();
-      var first = arguments == null ? null : arguments[0];
-      if (name.equals("commit")
-          || name.equals("abort")
-          || (name.equals("rollback") && first == null)
-          || (name.equals("setAutoCommit") && Boolean.TRUE.equals(first))) {
-        throw new SQLException(
-            "A handler must not call %s: return to commit, or throw to roll back".formatted(name),
-            "2D000");
-      }
-      try {
-        return switch (name) {
-          case "close" -> null;
-          case "equals" -> proxy == first;
-          default -> method.invoke(target, arguments);
-        };
-      } catch (InvocationTargetException e) {
-        throw e.getTargetException();
-      }
     }
   }
 }

@@ -13,7 +13,8 @@ public interface Handler {
    * Worker.Builder#external}.
    *
    * @param connection the transaction that took the event; {@code close} is ignored, and {@code
-   *     commit} and {@code rollback} throw, but savepoints work
+   *     commit} and {@code rollback} throw, but savepoints work; the database refuses a commit that
+   *     is sent in another way
    * @param event the next event of its flow
    * @throws Exception to have the event retried with backoff; its flow waits meanwhile
    */

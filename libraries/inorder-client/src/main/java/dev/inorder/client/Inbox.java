@@ -10,20 +10,13 @@ import java.util.List;
 /** The SQL that a worker runs for one subscription. */
 final class Inbox {
   private static final String TAKE =
-      """
-      SELECT source, flow_id, seq, event_id, kind, schema, payload, committed_at, traceparent, attempt,
-        pg_catalog.txid_current() FROM %s.take_with_context(?, ?)\
-      """;
+      guarded("committed_at, traceparent, attempt", "take_with_context");
   private static final String TAKE_WITHOUT_CONTEXT =
-      """
-      SELECT source, flow_id, seq, event_id, kind, schema, payload, NULL::pg_catalog.timestamptz, NULL, 0,
-        pg_catalog.txid_current() FROM %s.take(?, ?)\
-      """;
+      guarded("NULL::pg_catalog.timestamptz, NULL, 0", "take");
 
   private static final String FAIL = "SELECT %s.fail(?, ?, ?, ?, ?)";
   private static final String TRY_LOCK =
       "SELECT pg_catalog.pg_try_advisory_xact_lock(pg_catalog.hashtextextended(?, 0))";
-  private static final String TRANSACTION = "SELECT pg_catalog.txid_status(?)";
 
   /** As many as the consumer stores. */
   private static final int ERROR_CHARACTERS = 1000;
@@ -39,10 +32,13 @@ final class Inbox {
     this.subscription = subscription;
   }
 
-  /** Events, and the ID of the transaction that took them. */
-  record Taken(List<ReceivedEvent> events, long transaction) {}
+  private static String guarded(String context, String function) {
+    return "SELECT source, flow_id, seq, event_id, kind, schema, payload, %s, %s FROM %%s.%s(?, ?); %s"
+        .formatted(context, BatchGuard.MARK, function, BatchGuard.DECLARE);
+  }
 
-  Taken take(Connection connection, int limit) throws SQLException {
+  /** If there are events, the transaction cannot commit until its {@link BatchGuard} allows it. */
+  List<ReceivedEvent> take(Connection connection, int limit) throws SQLException {
     if (connection.getAutoCommit()) {
       throw new SQLException(
           "The worker's connection is in autocommit mode, so events would count as handled before their handler ran. Give it the connection of an open transaction",
@@ -54,14 +50,13 @@ final class Inbox {
       statement.setString(1, subscription);
       statement.setInt(2, limit);
       List<ReceivedEvent> events = new ArrayList<>();
-      long transaction = 0;
-      try (var row = statement.executeQuery()) {
+      statement.execute();
+      try (var row = statement.getResultSet()) {
         while (row.next()) {
           events.add(event(row));
-          transaction = row.getLong(11);
         }
       }
-      return new Taken(List.copyOf(events), transaction);
+      return List.copyOf(events);
     } catch (SQLException e) {
       hasContext = false;
       throw explain(e);
@@ -88,32 +83,6 @@ final class Inbox {
         committedAt == null ? null : committedAt.toInstant(),
         row.getString(9),
         row.getInt(10));
-  }
-
-  /**
-   * Throws if the transaction has failed, because a driver may report its commit as a success, or
-   * has been rolled back. If a handler has committed it, the events are gone from the subscription,
-   * and only another commit saves the rest of their writes.
-   */
-  void requireIntact(Connection connection, Taken taken, Runnable ifCommitted) throws SQLException {
-    try (var statement = connection.prepareStatement(TRANSACTION)) {
-      statement.setLong(1, taken.transaction());
-      try (var row = statement.executeQuery()) {
-        var status = row.next() ? row.getString(1) : null;
-        if ("committed".equals(status)) {
-          ifCommitted.run();
-        } else if (!"in progress".equals(status)) {
-          throw new SQLException("A handler ended the worker's transaction", "2D000");
-        }
-      }
-    } catch (SQLException e) {
-      throw SqlErrors.followsEarlierError(e)
-          ? new SQLException(
-              "A handler caught an SQL error, so the transaction cannot commit. Rethrow it, or roll back to a savepoint",
-              e.getSQLState(),
-              e)
-          : e;
-    }
   }
 
   void fail(Connection connection, ReceivedEvent event, Throwable cause) throws SQLException {

@@ -30,6 +30,10 @@ final class SqlErrors {
     return hasState(error, "25P02");
   }
 
+  static boolean isMissingCursor(Throwable error) {
+    return hasState(error, "34000");
+  }
+
   static boolean isMissingSubscription(Throwable error) {
     return hasState(error, "42704");
   }

@@ -11,6 +11,15 @@ public interface Transactions {
    */
   void run(Work work) throws Exception;
 
+  /**
+   * Runs the statement that allows a batch to commit, in the transaction of {@link #run}. By
+   * default it runs at once. If your framework runs callbacks before it commits, run it after
+   * those, and roll back if it throws.
+   */
+  default void beforeCommit(Connection connection, Work last) throws Exception {
+    last.run(connection);
+  }
+
   /** The statements of one transaction. */
   @FunctionalInterface
   interface Work {

@@ -70,12 +70,6 @@ final class WorkerLog {
     tell(() -> listener.retrying(error));
   }
 
-  void committedEarly() {
-    warn(
-        "a handler committed the worker's transaction, so its batch counted as handled before it was. A failure at that point loses events",
-        null);
-  }
-
   void abandoned(String batch) {
     var message = "shutdown rolls back " + batch;
     warn(message, null);

@@ -6,8 +6,10 @@ import java.sql.SQLException;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -39,6 +41,7 @@ final class JoinedTransaction implements TransactionSynchronization {
   private boolean isCompleting;
   private int failedAppends;
   private Runnable committed = () -> {};
+  private Consumer<TransactionStatus> last = status -> {};
 
   private JoinedTransaction(Key key) {
     this.key = key;
@@ -75,6 +78,15 @@ final class JoinedTransaction implements TransactionSynchronization {
 
   void onCommit(Runnable action) {
     committed = action;
+  }
+
+  /** Sets what runs directly before the commit, and prevents it by throwing. */
+  void runLast(Consumer<TransactionStatus> action) {
+    last = action;
+  }
+
+  void committing(TransactionStatus status) {
+    last.accept(status);
   }
 
   boolean hasFailedAppend() {

@@ -146,6 +146,26 @@ final class SpringTransactions implements Transactions {
         });
   }
 
+  /** Waits for the commit's callbacks and for JPA's flush, which belong to the batch. */
+  @Override
+  public void beforeCommit(Connection connection, Work last) {
+    current()
+        .runLast(status -> {
+          if (status.isRollbackOnly()) {
+            throw new InvalidDataAccessApiUsageException(
+                "A callback of the commit has marked the handler's transaction rollback-only; did it catch an exception?");
+          }
+          if (!(manager instanceof DataSourceTransactionManager)) {
+            status.flush();
+          }
+          try {
+            last.run(connection);
+          } catch (Exception e) {
+            throw new InvalidDataAccessApiUsageException(e.getMessage(), e);
+          }
+        });
+  }
+
   /**
    * Runs an append in the current transaction, which cannot commit if that fails. Errors name the
    * method.
@@ -335,10 +355,11 @@ final class SpringTransactions implements Transactions {
         if (each instanceof Veto veto) {
           veto.beforeCommit(transaction.isReadOnly());
         } else if (each instanceof JoinedTransaction joined
-            && joined.hasFailedAppend()
-            && transaction instanceof DefaultTransactionStatus status
-            && status.isGlobalRollbackOnly()) {
-          rollBack(joined);
+            && transaction instanceof DefaultTransactionStatus status) {
+          joined.committing(status);
+          if (joined.hasFailedAppend() && status.isGlobalRollbackOnly()) {
+            rollBack(joined);
+          }
         }
       }
     }

@@ -24,7 +24,7 @@ class Java17IT {
   private static final Path JVMS = Path.of("/usr/lib/jvm");
   private static final Pattern OPTIONAL =
       Pattern.compile(
-          "kafka|hibernate|jpa|spring-orm|spring-data|boot-data|jakarta.persistence|aspect|actuator|boot-health|micrometer-(core|jakarta|metrics|tracing)|zipkin|opentelemetry|boot-micrometer|spring-web|tomcat|boot-web|boot-servlet|boot-http|prometheus|boot-jackson|tools/jackson");
+          "kafka|hibernate|jpa|spring-orm|spring-data|boot-data|jakarta.persistence|aspect|actuator|boot-health|micrometer-(core|jakarta|metrics|tracing)|zipkin|opentelemetry|boot-micrometer|spring-web|tomcat|boot-web|boot-servlet|boot-http|prometheus|boot-jackson|tools/jackson|jooq|flyway|liquibase|security");
 
   static boolean isAvailable() throws IOException {
     if (findJava17().isEmpty()) {

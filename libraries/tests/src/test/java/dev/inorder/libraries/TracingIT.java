@@ -131,7 +131,8 @@ class TracingIT {
         .run(
             "--name=" + name,
             "--spring.datasource.url=" + Stack.APP_URL,
-            "--spring.autoconfigure.exclude=${%s-configurations}".formatted(excluded),
+            "--spring.autoconfigure.exclude=${%s-configurations},${unused-configurations}"
+                .formatted(excluded),
             "--management.tracing.propagation.type=" + propagation,
             "--management.tracing.sampling.probability=" + sampling,
             "--inorder.handlers.declare=false",

@@ -23,7 +23,7 @@ abstract class WorkerFixture implements Worker.Listener {
   final List<Integer> batches = new CopyOnWriteArrayList<>();
   final List<String> failed = new CopyOnWriteArrayList<>();
   final List<Throwable> retries = new CopyOnWriteArrayList<>();
-  private final List<Worker> workers = new ArrayList<>();
+  private final List<AutoCloseable> workers = new ArrayList<>();
 
   @BeforeEach
   void subscribe() {
@@ -32,8 +32,10 @@ abstract class WorkerFixture implements Worker.Listener {
   }
 
   @AfterEach
-  void unsubscribe() {
-    workers.forEach(Worker::close);
+  void unsubscribe() throws Exception {
+    for (var worker : workers) {
+      worker.close();
+    }
     Stack.request(Stack.CONSUMER, "DELETE", "/subscriptions/" + name, "");
   }
 
@@ -49,7 +51,10 @@ abstract class WorkerFixture implements Worker.Listener {
   }
 
   Worker start(Worker.Builder builder) {
-    var worker = builder.start();
+    return closeLater(builder.start());
+  }
+
+  <T extends AutoCloseable> T closeLater(T worker) {
     workers.add(worker);
     return worker;
   }

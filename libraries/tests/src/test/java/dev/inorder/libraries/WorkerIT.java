@@ -250,24 +250,12 @@ class WorkerIT extends WorkerFixture {
   }
 
   @Test
-  void commitBehindTheWorkersBackLosesNoLaterWrite() throws SQLException {
-    queue("A", "A", "A");
-    start(
-        worker((connection, event) -> {
-          Stack.execute(connection, "COMMIT");
-          write(connection, event);
-        }));
-    awaitEffects("A1", "A2", "A3");
-    assertThat(failed).isEmpty();
-  }
-
-  @Test
   void searchPathCannotReplaceTheWorkersFunctions() throws SQLException {
     Stack.POSTGRES.query(
         """
         CREATE SCHEMA %s; GRANT USAGE ON SCHEMA %<s TO app;
-        CREATE FUNCTION %<s.txid_current() RETURNS bigint LANGUAGE sql AS 'SELECT 1 / 0';
-        CREATE FUNCTION %<s.txid_status(bigint) RETURNS text LANGUAGE sql AS 'SELECT 1 / 0'
+        CREATE FUNCTION %<s.set_config(text, text, boolean) RETURNS text LANGUAGE sql AS 'SELECT (1 / 0)::text';
+        CREATE FUNCTION %<s.current_setting(text, boolean) RETURNS text LANGUAGE sql AS 'SELECT (1 / 0)::text'
         """
             .formatted(name));
     queue("A");

@@ -31,7 +31,7 @@ import org.springframework.boot.loader.tools.Repackager;
 class FatJarIT {
   private static final Pattern UNUSED =
       Pattern.compile(
-          "kafka|hibernate|jpa|spring-orm|spring-data|boot-data|persistence|aspect|byte-buddy|junit|test|tracing|opentelemetry|brave|zipkin|tomcat|web|servlet|prometheus|docker");
+          "kafka|hibernate|jpa|spring-orm|spring-data|boot-data|persistence|aspect|byte-buddy|junit|test|tracing|opentelemetry|brave|zipkin|tomcat|web|servlet|prometheus|docker|jooq|flyway|liquibase|security");
 
   private final Database database = Database.create();
   private final List<Jvm> replicas = new ArrayList<>();
