@@ -7,6 +7,8 @@ import dev.inorder.spring.internal.ApplicationDatabase;
 import dev.inorder.spring.internal.Declarations;
 import dev.inorder.spring.internal.UnknownProperties;
 import dev.inorder.spring.internal.Wakeups;
+import jakarta.servlet.DispatcherType;
+import java.util.EnumSet;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -14,11 +16,13 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 
 /**
@@ -63,6 +67,17 @@ public final class EmbeddedNodeAutoConfiguration {
     @Bean
     NodeServlets inorderServlets(Environment environment, ObjectProvider<EmbeddedNode> node) {
       return NodeServlets.ofApplication(environment, node);
+    }
+
+    @Bean
+    @ConditionalOnClass(
+        name = "org.springframework.security.web.servlet.util.matcher.MvcRequestMatcher")
+    FilterRegistrationBean<SingleServletView> inorderSingleServletView(Environment environment) {
+      var filter = new FilterRegistrationBean<>(new SingleServletView());
+      filter.setEnabled(!EmbeddedProperties.of(environment).mounts().isEmpty());
+      filter.setOrder(Ordered.HIGHEST_PRECEDENCE);
+      filter.setDispatcherTypes(EnumSet.allOf(DispatcherType.class));
+      return filter;
     }
   }
 
