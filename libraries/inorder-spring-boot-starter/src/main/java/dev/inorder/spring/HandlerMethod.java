@@ -6,9 +6,11 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.GenericTypeResolver;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /** A validated {@link InorderHandler} method, which is called through its bean's proxy. */
 final class HandlerMethod {
@@ -17,6 +19,7 @@ final class HandlerMethod {
   private final Method declared;
   private final Method invocable;
   private final List<Argument> arguments = new ArrayList<>();
+  private final SingletonSupplier<Boolean> copesWithAnySchema;
 
   private interface Argument {
     Object of(ReceivedEvent event) throws Exception;
@@ -43,6 +46,16 @@ final class HandlerMethod {
     if (takesEvent) {
       arguments.add(event -> event);
     }
+    this.copesWithAnySchema =
+        SingletonSupplier.of(() -> {
+          var calls = takesEvent ? EventCalls.in(method.getDeclaringClass()) : Set.<String>of();
+          return calls.contains("schema") || (payloads == 0 && !calls.contains("payload"));
+        });
+  }
+
+  /** Whether it reads no payload, or takes the event and is in a class that asks for its schema. */
+  boolean copesWithAnySchema() {
+    return copesWithAnySchema.obtain();
   }
 
   private Method invocable() {

@@ -53,7 +53,10 @@ public @interface InorderHandler {
    */
   String[] source() default {};
 
-  /** Limits the method to these versions of the payload's schema; see {@link #source}. */
+  /**
+   * Limits the method to these versions of the payload's schema; see {@link #source}. Without any,
+   * it gets every version, and the first event of a newer one logs a warning.
+   */
   int[] schema() default {};
 
   /**

@@ -125,11 +125,13 @@ final class JoinedTransaction implements TransactionSynchronization {
   @Override
   public void suspend() {
     isSuspended = true;
+    OtherConnections.suspended();
   }
 
   @Override
   public void resume() {
     isSuspended = false;
+    OtherConnections.resumed();
   }
 
   @Override

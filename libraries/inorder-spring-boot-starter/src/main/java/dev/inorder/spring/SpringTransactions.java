@@ -9,6 +9,7 @@ import dev.inorder.spring.internal.OutboxDouble;
 import dev.inorder.spring.internal.Wakeups;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.InvalidDataAccessApiUsageException;
@@ -91,8 +92,10 @@ final class SpringTransactions implements Transactions {
   /** Other managers need this too, because they may share the primary one's transactions. */
   void guard(ConfigurableTransactionManager any) {
     var guard = new CommitGuard(dataSource.equals(dataSourceOf(any)) ? dataSource : null);
-    if (!any.getTransactionExecutionListeners().contains(guard)) {
-      any.addListener(guard);
+    for (var listener : List.of(guard, OtherConnections.LISTENER)) {
+      if (!any.getTransactionExecutionListeners().contains(listener)) {
+        any.addListener(listener);
+      }
     }
   }
 

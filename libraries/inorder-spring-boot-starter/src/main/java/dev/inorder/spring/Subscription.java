@@ -9,18 +9,30 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 
 /** Routes the events of one subscription to its handler methods. */
 final class Subscription implements Handler {
   private static final String ANY_SOURCE = "";
   private static final int ANY_SCHEMA = 0;
+  private static final Log LOG = LogFactory.getLog(InorderHandler.class);
+  private static final String OTHER_CONNECTION =
+      "@InorderHandler method %s of subscription %s %s. What it writes there is repeated whenever the event is retried. Write in the handler's own transaction, with the primary DataSource and the default propagation. If it only reads there, use @Transactional(readOnly = true); if the effect is meant to be outside, make it idempotent and set external = true";
+  private static final String NEWER_SCHEMA =
+      "@InorderHandler method %s of subscription %s names no schema, and gets %s with schema %d, which it may misread. Name the versions that it reads, as in schema = {1, %<d}, or add a method with schema = %<d";
 
   private final String name;
   private final Map<String, Map<Selector, HandlerMethod>> methods = new TreeMap<>();
+  private final Set<Object> warned = ConcurrentHashMap.newKeySet();
   private Worker.From from = Worker.From.BEGINNING;
   private boolean isExternal;
 
@@ -117,20 +129,54 @@ final class Subscription implements Handler {
           "No @InorderHandler method of subscription %s handles %s, only %s. This is expected for some minutes after a rollout that adds or removes the kind. If it lasts, add one, which may be empty, or narrow the subscription's kinds"
               .formatted(name, event.kind(), methods.keySet()));
     }
-    var source = Objects.requireNonNullElse(event.source(), ANY_SOURCE);
-    // A version that nobody expects must not end at the empty method of a wider kind.
-    Stream.of(source, ANY_SOURCE)
-        .flatMap(
-            each -> Stream.of(new Selector(each, event.schema()), new Selector(each, ANY_SCHEMA)))
-        .map(ofKind::get)
-        .filter(Objects::nonNull)
-        .findFirst()
-        .orElseThrow(() ->
-            new IllegalStateException(
-                "No @InorderHandler method of subscription %s handles %s from source %s with schema %d, only from %s. Add one, which may be empty"
-                    .formatted(
-                        name, event.kind(), event.source(), event.schema(), ofKind.keySet())))
-        .call(event);
+    var method =
+        select(ofKind, event, event.schema())
+            .map(ofKind::get)
+            .orElseThrow(() ->
+                new IllegalStateException(
+                    "No @InorderHandler method of subscription %s handles %s from source %s with schema %d, only from %s. Add one, which may be empty"
+                        .formatted(
+                            name, event.kind(), event.source(), event.schema(), ofKind.keySet())));
+    if (event.schema() > 1 && !method.copesWithAnySchema()) {
+      checkSchema(ofKind, event, method);
+    }
+    call(method, event);
+  }
+
+  /** A version that nobody expects must not end at the empty method of a wider kind. */
+  private static Optional<Selector> select(
+      Map<Selector, HandlerMethod> ofKind, ReceivedEvent event, int schema) {
+    return Stream.of(Objects.requireNonNullElse(event.source(), ANY_SOURCE), ANY_SOURCE)
+        .flatMap(each -> Stream.of(new Selector(each, schema), new Selector(each, ANY_SCHEMA)))
+        .filter(ofKind::containsKey)
+        .findFirst();
+  }
+
+  /** A method without a version is taken to be for the lowest one that no other method names. */
+  private void checkSchema(
+      Map<Selector, HandlerMethod> ofKind, ReceivedEvent event, HandlerMethod method) {
+    IntPredicate isUnnamed =
+        schema ->
+            select(ofKind, event, schema).filter(each -> each.schema() == ANY_SCHEMA).isPresent();
+    if (isUnnamed.test(event.schema())
+        && IntStream.range(1, event.schema()).anyMatch(isUnnamed)
+        && warned.add(List.of(event.kind(), event.schema()))) {
+      LOG.warn(NEWER_SCHEMA.formatted(method, name, event.kind(), event.schema()));
+    }
+  }
+
+  private void call(HandlerMethod method, ReceivedEvent event) throws Exception {
+    if (isExternal || warned.contains(method)) {
+      method.call(event);
+      return;
+    }
+    try (var others = OtherConnections.watch()) {
+      method.call(event);
+      others
+          .finding()
+          .filter(finding -> warned.add(method))
+          .ifPresent(finding -> LOG.warn(OTHER_CONNECTION.formatted(method, name, finding)));
+    }
   }
 
   private Map<Selector, HandlerMethod> methodsOf(String kind) {

@@ -1,0 +1,237 @@
+package dev.inorder.libraries;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NESTED;
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NOT_SUPPORTED;
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRED;
+import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRES_NEW;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.inorder.client.NewEvent;
+import dev.inorder.client.Outbox;
+import dev.inorder.client.ReceivedEvent;
+import dev.inorder.spring.InorderHandler;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** A handler that may repeat a write or misread a payload is reported once, and no other is. */
+@EnabledIf(Stack.NEEDED)
+@Tag("proof")
+class HandlerWarningsIT extends WorkerFixture {
+  private final Logger logger = (Logger) LoggerFactory.getLogger(InorderHandler.class);
+  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+  private final DataSource second = new DelegatingDataSource(Stack.POOL);
+  private final JdbcTransactionManager secondManager = new JdbcTransactionManager(second);
+
+  record Ordinary(Runnable action) {
+    @InorderHandler(subscription = "${name}")
+    void handle() {
+      action.run();
+    }
+  }
+
+  record External(Runnable action) {
+    @InorderHandler(subscription = "${name}", external = true)
+    void handle() {
+      action.run();
+    }
+  }
+
+  @BeforeEach
+  void listen() {
+    log.start();
+    logger.addAppender(log);
+  }
+
+  @AfterEach
+  void stopListening() {
+    logger.detachAppender(log);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SPRING_JDBC", "SPRING_JPA"})
+  void writeOnAnotherConnectionIsReportedOnce(Adapter adapter) throws SQLException {
+    var manager = adapter.manager(Stack.POOL);
+    assertWarns(
+        manager, "REQUIRES_NEW", () -> in(manager, PROPAGATION_REQUIRES_NEW, insert(Stack.POOL)));
+    assertWarns(
+        manager, "NOT_SUPPORTED", () -> in(manager, PROPAGATION_NOT_SUPPORTED, insert(Stack.POOL)));
+    assertWarns(
+        manager,
+        "second transaction manager",
+        () -> in(secondManager, PROPAGATION_REQUIRED, insert(second)));
+    assertWarns(manager, "another DataSource", insert(second));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"SPRING_JDBC", "SPRING_JPA"})
+  void correctCodeIsNotReported(Adapter adapter) throws SQLException {
+    var manager = adapter.manager(Stack.POOL);
+    var replica = closeLater(new HikariDataSource());
+    replica.setJdbcUrl(Stack.APP_URL);
+    replica.setMaximumPoolSize(1);
+    replica.setReadOnly(true);
+    Runnable fresh = () -> in(manager, PROPAGATION_REQUIRES_NEW, insert(Stack.POOL));
+    Runnable correct =
+        () -> {
+          in(manager, PROPAGATION_REQUIRED, insert(Stack.POOL));
+          // Hibernate's dialect has no savepoints.
+          in(
+              manager,
+              adapter == Adapter.SPRING_JDBC ? PROPAGATION_NESTED : PROPAGATION_REQUIRED,
+              insert(Stack.POOL));
+          insert(new TransactionAwareDataSourceProxy(Stack.POOL)).run();
+          read(manager, Stack.POOL);
+          read(secondManager, second);
+          new JdbcTemplate(replica).execute("SELECT 1");
+          afterCommit(fresh);
+        };
+    queue("A", "A", "A");
+    assertThat(warnings(manager, new Ordinary(correct))).isEmpty();
+    queue("A");
+    assertThat(warnings(manager, new External(fresh))).isEmpty();
+    assertThat(effects()).hasSize(3 * 4 + 1);
+  }
+
+  static class Unversioned {
+    @InorderHandler(subscription = "${name}")
+    void handle(Map<String, Object> payload, ReceivedEvent event) {}
+  }
+
+  static class ReadsTheText {
+    @InorderHandler(subscription = "${name}")
+    void handle(ReceivedEvent event) {
+      assertThat(event.payload()).isEqualTo("{}");
+    }
+  }
+
+  static class NamesTheFirst {
+    @InorderHandler(subscription = "${name}", schema = 1)
+    void old(String payload) {}
+
+    @InorderHandler(subscription = "${name}")
+    void current(String payload) {}
+  }
+
+  static class NamesAll {
+    @InorderHandler(
+        subscription = "${name}",
+        schema = {1, 2, 3})
+    void handle(String payload) {}
+  }
+
+  static class Asks {
+    @InorderHandler(subscription = "${name}")
+    void handle(String payload, ReceivedEvent event) {
+      assertThat(event.schema()).isPositive();
+    }
+  }
+
+  static class IgnoresThePayload {
+    @InorderHandler(subscription = "${name}")
+    void handle(ReceivedEvent event) {
+      assertThat(event.flowId()).isNotEmpty();
+    }
+  }
+
+  @Test
+  void newerSchemaIsReportedOncePerVersionUnlessTheHandlerDealsWithIt() throws SQLException {
+    Stack.register(
+        name, "{\"type\":\"%s\",\"events\":{\"a\":{\"1\":{},\"2\":{},\"3\":{}}}}".formatted(name));
+    Stack.subscribe(name, name + ".a");
+
+    assertThat(schemaWarnings(new Unversioned()))
+        .satisfiesExactly(
+            line -> assertThat(line).contains("Unversioned.handle", name + ".a", "schema = 2"),
+            line -> assertThat(line).contains("schema = 3"));
+    assertThat(schemaWarnings(new ReadsTheText())).hasSize(2);
+    assertThat(schemaWarnings(new NamesTheFirst()))
+        .singleElement()
+        .asString()
+        .contains("schema = 3");
+    for (var bean : List.of(new NamesAll(), new Asks(), new IgnoresThePayload())) {
+      assertThat(schemaWarnings(bean)).isEmpty();
+    }
+  }
+
+  private List<String> schemaWarnings(Object bean) throws SQLException {
+    try (var connection = Stack.transaction()) {
+      for (int schema : List.of(1, 2, 2, 3, 3)) {
+        new Outbox().append(connection, NewEvent.of(name, name + ".a", "{}").withSchema(schema));
+      }
+      connection.commit();
+    }
+    Stack.awaitLag(name, 5);
+    return warnings(new JdbcTransactionManager(Stack.POOL), bean);
+  }
+
+  private void assertWarns(PlatformTransactionManager manager, String cause, Runnable action)
+      throws SQLException {
+    queue("A", "A", "A");
+    assertThat(warnings(manager, new Ordinary(action)))
+        .singleElement()
+        .asString()
+        .contains("Ordinary.handle", name, cause, "own transaction", "external = true");
+  }
+
+  /** Has the bean handle what is waiting. */
+  private List<String> warnings(PlatformTransactionManager manager, Object bean) {
+    log.list.clear();
+    try (var context = Adapter.context(manager, name)) {
+      context.registerBean("second", JdbcTransactionManager.class, () -> secondManager);
+      context.getBeanFactory().registerSingleton("handlers", bean);
+      context.refresh();
+      Stack.awaitLag(name, 0);
+    }
+    return log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+  }
+
+  private Runnable insert(DataSource dataSource) {
+    return () ->
+        new JdbcTemplate(dataSource).update("INSERT INTO %s (event) VALUES ('')".formatted(name));
+  }
+
+  private static void in(PlatformTransactionManager manager, int propagation, Runnable action) {
+    var template = new TransactionTemplate(manager);
+    template.setPropagationBehavior(propagation);
+    template.executeWithoutResult(status -> action.run());
+  }
+
+  private static void read(PlatformTransactionManager manager, DataSource dataSource) {
+    var template = new TransactionTemplate(manager);
+    template.setPropagationBehavior(PROPAGATION_REQUIRES_NEW);
+    template.setReadOnly(true);
+    template.executeWithoutResult(status -> new JdbcTemplate(dataSource).execute("SELECT 1"));
+  }
+
+  private static void afterCommit(Runnable action) {
+    TransactionSynchronizationManager.registerSynchronization(
+        new TransactionSynchronization() {
+          @Override
+          public void afterCommit() {
+            action.run();
+          }
+        });
+  }
+}
