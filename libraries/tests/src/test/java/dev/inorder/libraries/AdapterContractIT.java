@@ -3,13 +3,17 @@ package dev.inorder.libraries;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.inorder.client.AppendRefusedException;
 import dev.inorder.client.Handler;
 import dev.inorder.client.NewEvent;
 import dev.inorder.client.Outbox;
 import dev.inorder.client.ReceivedEvent;
+import dev.inorder.client.Transactions;
+import dev.inorder.client.Worker;
 import dev.inorder.fixtures.PgBouncer;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -18,6 +22,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -43,6 +50,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** With every adapter, only the worker commits, and each event's write takes effect once. */
 @EnabledIf(Stack.NEEDED)
@@ -209,31 +217,52 @@ class AdapterContractIT extends WorkerFixture {
   @ParameterizedTest
   @EnumSource(Adapter.class)
   void noEventRunsAfterASwallowedCommitOfItsBatch(Adapter adapter) throws Exception {
+    assumeFalse(Stack.query("SHOW server_version").get(0).startsWith("13."), "needs version 14");
     queue(Collections.nCopies(60, "A").toArray(String[]::new));
-    var previous = new String[] {""};
-    var commits = new AtomicInteger();
+    Set<Long> committing = new ConcurrentSkipListSet<>(List.of(21L, 23L));
     run(
         adapter,
         Stack.POOL,
         (connection, event) -> {
           write(connection, event);
-          if (event.seq() > 20 && commits.get() < 3 && !label(event).equals(previous[0])) {
-            previous[0] = label(event);
-            commits.incrementAndGet();
-            swallowAny(connection);
+          if (committing.remove(event.seq())) {
+            swallow(connection, "COMMIT");
           }
         });
     Stack.awaitLag(name, 0);
-    assertThat(commits).hasValue(3);
+    assertThat(committing).isEmpty();
     assertThat(effects()).isEqualTo(labels(60));
   }
 
-  private static void swallowAny(Connection connection) {
-    try {
-      Stack.execute(connection, "COMMIT");
-    } catch (SQLException ignored) {
-      // The mistake under test.
-    }
+  @Test
+  void batchNeedsTwoStatementsAndAnIdlePollOne() throws Exception {
+    queue(Collections.nCopies(20, "A").toArray(String[]::new));
+    List<String> transactions = new CopyOnWriteArrayList<>();
+    var calls = new StringBuilder();
+    Transactions counting =
+        work -> {
+          try (var connection = Stack.transaction()) {
+            calls.setLength(0);
+            work.run(
+                (Connection)
+                    Proxy.newProxyInstance(
+                        getClass().getClassLoader(),
+                        new Class<?>[] {Connection.class},
+                        (proxy, method, arguments) -> {
+                          calls.append(method.getName().endsWith("Statement") ? "S" : "");
+                          return method.invoke(connection, arguments);
+                        }));
+            connection.commit();
+            transactions.add(calls.toString());
+          }
+        };
+    start(Worker.builder(counting, name, (connection, event) -> calls.append("e")));
+
+    Stack.eventually(() -> assertThat(transactions).contains("S"));
+    // The first also looks up the consumer's functions.
+    assertThat(List.copyOf(transactions).stream().skip(1))
+        .anyMatch(each -> each.contains("ee"))
+        .allMatch(each -> each.matches("S(e+S)?"));
   }
 
   @ParameterizedTest
@@ -257,6 +286,16 @@ class AdapterContractIT extends WorkerFixture {
                             jdbc.execute("SELECT 1 / 0");
                           }
                         })));
+  }
+
+  /** It does not take part in JPA's transaction, but begins and commits one on its connection. */
+  @Test
+  void jdbcManagerInsideAJpaHandlerCannotCommit() throws Exception {
+    var inner = new TransactionTemplate(Adapter.SPRING_JDBC.manager(Stack.POOL));
+    assertEachFailsAlone(
+        Adapter.SPRING_JPA,
+        Stack.POOL,
+        Map.of("inner", connection -> inner.executeWithoutResult(status -> {})));
   }
 
   private static void beforeCommit(Runnable action) {

@@ -3,11 +3,14 @@ package dev.inorder.libraries;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.inorder.client.ReceivedEvent;
 import dev.inorder.spring.InorderHandler;
 import jakarta.persistence.EntityManager;
 import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -17,10 +20,14 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 @EnabledIf(Stack.NEEDED)
 @Tag("proof")
 class StarterJpaIT extends StarterContract {
+  private static final Set<String> LATE_FLOWS = ConcurrentHashMap.newKeySet();
+
   StarterJpaIT() {
     super("jpa", Application.class);
   }
@@ -39,6 +46,22 @@ class StarterJpaIT extends StarterContract {
     void byEntity() {
       var item = entities.find(Item.class, "counter");
       item.total = item.total.add(BigDecimal.ONE);
+    }
+
+    /** Its entities are left to the commit's flush, in whose middle the first attempt commits. */
+    @InorderHandler(subscription = "jpa", kinds = "jpa.late")
+    void late(ReceivedEvent event) {
+      var first = new Item("order " + event.flowId(), BigDecimal.ONE);
+      boolean isFirst = LATE_FLOWS.add(event.flowId());
+      first.whenInserted = () -> jdbc.execute(isFirst ? "COMMIT; SELECT 1 / 0" : "SELECT 1");
+      TransactionSynchronizationManager.registerSynchronization(
+          new TransactionSynchronization() {
+            @Override
+            public void beforeCommit(boolean readOnly) {
+              entities.persist(first);
+              entities.persist(new Item("stock " + event.flowId(), BigDecimal.ONE));
+            }
+          });
     }
 
     @InorderHandler(subscription = "jpa", kinds = "jpa.by_sql")
@@ -65,6 +88,14 @@ class StarterJpaIT extends StarterContract {
     assertThatThrownBy(() -> insert(flow, () -> assertThatThrownBy(refused::run)))
         .hasStackTraceContaining("append failed");
     assertThat(items(flow)).isEmpty();
+  }
+
+  @Test
+  void commitInTheLastFlushOfABatchIsRefused() throws SQLException {
+    var flow = Stack.newName();
+    transaction.executeWithoutResult(status -> outbox.append(flow, "jpa.late", "{}"));
+    Stack.eventually(() -> assertThat(items(flow)).isNotEmpty());
+    assertThat(items(flow)).containsExactly("order", "stock");
   }
 
   /** Hibernate inserts the row, and runs the callback, only when it commits. */

@@ -44,7 +44,6 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.DefaultJpaDialect;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
-import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -312,8 +311,8 @@ class StarterSetUpIT {
     context.refresh();
   }
 
-  private static JpaTransactionManager jpa(DataSource dataSource) {
-    return jpa(dataSource, factory -> factory.setJpaVendorAdapter(new HibernateJpaVendorAdapter()));
+  private static PlatformTransactionManager jpa(DataSource dataSource) {
+    return Adapter.SPRING_JPA.manager(dataSource);
   }
 
   private static JpaTransactionManager jpa(

@@ -51,7 +51,7 @@ public final class ContractWorker {
     table.insert(connection, subscription, event);
     switch (event.kind()) {
       case "job.poisoned" -> throw new IllegalStateException("a test");
-      case "job.committing" -> connection.commit();
+      case "job.committing" -> Jdbc.run(connection, "COMMIT");
       case "job.swallowing" -> swallowAnError(connection);
       case "job.refused" -> catchARefusal(connection);
       case "job.called" -> call(event);
