@@ -25,10 +25,6 @@ final class Subscription implements Handler {
   private static final String ANY_SOURCE = "";
   private static final int ANY_SCHEMA = 0;
   private static final Log LOG = LogFactory.getLog(InorderHandler.class);
-  private static final String OTHER_CONNECTION =
-      "@InorderHandler method %s of subscription %s %s. What it writes there is repeated whenever the event is retried. Write in the handler's own transaction, with the primary DataSource and the default propagation. If it only reads there, use @Transactional(readOnly = true); if the effect is meant to be outside, make it idempotent and set external = true";
-  private static final String NEWER_SCHEMA =
-      "@InorderHandler method %s of subscription %s names no schema, and gets %s with schema %d, which it may misread. Name the versions that it reads, as in schema = {1, %<d}, or add a method with schema = %<d";
 
   private final String name;
   private final Map<String, Map<Selector, HandlerMethod>> methods = new TreeMap<>();
@@ -146,7 +142,8 @@ final class Subscription implements Handler {
   /** A version that nobody expects must not end at the empty method of a wider kind. */
   private static Optional<Selector> select(
       Map<Selector, HandlerMethod> ofKind, ReceivedEvent event, int schema) {
-    return Stream.of(Objects.requireNonNullElse(event.source(), ANY_SOURCE), ANY_SOURCE)
+    var source = Objects.requireNonNullElse(event.source(), ANY_SOURCE);
+    return Stream.of(source, ANY_SOURCE)
         .flatMap(each -> Stream.of(new Selector(each, schema), new Selector(each, ANY_SCHEMA)))
         .filter(ofKind::containsKey)
         .findFirst();
@@ -161,7 +158,9 @@ final class Subscription implements Handler {
     if (isUnnamed.test(event.schema())
         && IntStream.range(1, event.schema()).anyMatch(isUnnamed)
         && warned.add(List.of(event.kind(), event.schema()))) {
-      LOG.warn(NEWER_SCHEMA.formatted(method, name, event.kind(), event.schema()));
+      LOG.warn(
+          "@InorderHandler method %s of subscription %s names no schema, and gets %s with schema %d, which it may misread. Name the versions that it reads, as in schema = {1, %<d}, or add a method with schema = %<d"
+              .formatted(method, name, event.kind(), event.schema()));
     }
   }
 
@@ -175,7 +174,10 @@ final class Subscription implements Handler {
       others
           .finding()
           .filter(finding -> warned.add(method))
-          .ifPresent(finding -> LOG.warn(OTHER_CONNECTION.formatted(method, name, finding)));
+          .ifPresent(finding ->
+              LOG.warn(
+                  "@InorderHandler method %s of subscription %s %s. What it writes there is repeated whenever the event is retried. Write in the handler's own transaction, with the primary DataSource and the default propagation. If it only reads there, use @Transactional(readOnly = true); if the effect is meant to be outside, make it idempotent and set external = true"
+                      .formatted(method, name, finding)));
     }
   }
 
