@@ -40,12 +40,14 @@ final class BatchGuard {
   private static final String CLOSE = "CLOSE inorder_guard";
 
   private final Connection connection;
+  private final Connection driver;
   private final boolean isReported;
   private @Nullable SQLException refusal;
 
   /** Needs the connection that has just taken events. */
   BatchGuard(Connection connection) throws SQLException {
     this.connection = connection;
+    this.driver = driverOf(connection);
     this.isReported = isMarked();
   }
 
@@ -95,9 +97,10 @@ final class BatchGuard {
     if (refusal != null) {
       throw refusal;
     }
-    if (connection.getAutoCommit()) {
+    // A pool may remember the mode that was last set through it.
+    if (driver.getAutoCommit()) {
       // Otherwise the rollback would throw, and the pool might keep the connection in this mode.
-      connection.setAutoCommit(false);
+      driver.setAutoCommit(false);
       run(PROBE);
     } else if (isReported && !isMarked()) {
       run(PROBE);
@@ -109,14 +112,21 @@ final class BatchGuard {
     run(CLOSE);
   }
 
-  private boolean isMarked() throws SQLException {
+  private static Connection driverOf(Connection connection) throws SQLException {
     try {
       return connection.isWrapperFor(PGConnection.class)
-          && "on"
-              .equals(
-                  connection
-                      .unwrap(PGConnection.class)
-                      .getParameterStatus("default_transaction_read_only"));
+              && connection.unwrap(PGConnection.class) instanceof Connection unwrapped
+          ? unwrapped
+          : connection;
+    } catch (LinkageError otherDriver) {
+      return connection;
+    }
+  }
+
+  private boolean isMarked() {
+    try {
+      return driver instanceof PGConnection postgres
+          && "on".equals(postgres.getParameterStatus("default_transaction_read_only"));
     } catch (LinkageError otherDriver) {
       return false;
     }

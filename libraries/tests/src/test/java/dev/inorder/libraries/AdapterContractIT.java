@@ -97,6 +97,8 @@ class AdapterContractIT extends WorkerFixture {
   @ParameterizedTest
   @EnumSource(Adapter.class)
   void libraryThatCommitsFailsWithTheRemedy(Adapter adapter) throws Exception {
+    // Liquibase rolls back and returns, and Flyway may follow in the same batch.
+    assumeEndsAreReported();
     Files.writeString(folder.resolve("V1__first.sql"), "SELECT 1;");
     Files.writeString(
         folder.resolve("changes.sql"), "--liquibase formatted sql\n--changeset a:1\nSELECT 1;");
@@ -217,7 +219,7 @@ class AdapterContractIT extends WorkerFixture {
   @ParameterizedTest
   @EnumSource(Adapter.class)
   void noEventRunsAfterASwallowedCommitOfItsBatch(Adapter adapter) throws Exception {
-    assumeFalse(Stack.query("SHOW server_version").get(0).startsWith("13."), "needs version 14");
+    assumeEndsAreReported();
     queue(Collections.nCopies(60, "A").toArray(String[]::new));
     Set<Long> committing = new ConcurrentSkipListSet<>(List.of(21L, 23L));
     run(
@@ -424,6 +426,10 @@ class AdapterContractIT extends WorkerFixture {
     assertThat(effects())
         .filteredOn(label -> label.matches("A\\d+"))
         .isEqualTo(labels(3 * flows.size()));
+  }
+
+  private static void assumeEndsAreReported() throws SQLException {
+    assumeFalse(Stack.query("SHOW server_version").get(0).startsWith("13."), "needs version 14");
   }
 
   private String failure(String flow) {
