@@ -73,14 +73,22 @@ export function adapterOf(root: any) {
     throw new TypeError('Inorder runs in a transaction of pg, @prisma/client, Drizzle, Kysely, Knex, TypeORM or postgres.js. '
       + 'For another ORM, write an Adapter, as docs/develop/typescript-orms.md shows');
   }
+  const loan = loanOf(root);
   return {
     transaction: (work: Work) => orm.transaction(root, db => runningEveryWrite(db, work)),
     reset: (db?: any) => orm.reset?.(root, db),
     async query(db: any, sql: string, values: string[]): Promise<object[]> {
+      if (loanOf(root) !== loan) throw new Error('The transaction has ended, and another one has its connection. Await every append');
       const result = await orm.query(db, sql, values);
       return result?.rows ?? result;
     },
   };
+}
+
+/** A pg.Pool makes a new `release` whenever it lends a client. The client and Drizzle's tx stay usable after that. */
+function loanOf(db: any): unknown {
+  const client = db.session?.client ?? db;
+  return client.getTransactionStatus && client.release;
 }
 
 /**
@@ -93,7 +101,7 @@ async function fenced(begin: (work: Work) => Promise<unknown>, work: (db: any, f
   const failed = (error: unknown): void => void (LOST.test(codeOf(error)) && (hasEnded = isLost = true));
   const fence = (client: any): any => {
     const call = (method: any, self: unknown, parameters: any[]): unknown => {
-      const isOwn = [client.release, client.cancel].includes(method) || /^(commit|rollback)$/.test(parameters[0]?.text);
+      const isOwn = method === client.cancel || /^(commit|rollback)$/.test(parameters[0]?.text);
       if (hasEnded && !isOwn) throw new Error(ENDED);
       // postgres.js does not show whether its connection is still in the transaction.
       hasEnded ||= ENDING.test(parameters[0]?.raw?.[0] ?? (method === client.unsafe ? parameters[0] : ''));
@@ -104,7 +112,7 @@ async function fenced(begin: (work: Work) => Promise<unknown>, work: (db: any, f
     };
     return new Proxy(client, {
       apply: call,
-      get: (_, key) => (typeof client[key] === 'function' && key !== 'constructor'
+      get: (_, key) => (typeof client[key] === 'function' && key !== 'constructor' && key !== 'release'
         ? new Proxy(client[key], { apply: (method, _, parameters) => call(method, client, parameters) })
         : client[key]),
     });

@@ -4,7 +4,9 @@ import { connect, createServer } from 'node:net';
 import { after, before, describe, test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import { inspect } from 'node:util';
+import { drizzle } from 'drizzle-orm/node-postgres';
 import { append, Conflict, InvalidRequest, InvalidTransition, readEvents, readFlow, Stale, transaction, Webhooks, Worker } from 'inorder';
+import pg from 'pg';
 import { open, ORMS } from './orms.mjs';
 import { DATABASE_URL, eventually, newName, pool, SECRET, signed } from './support.mjs';
 
@@ -278,6 +280,34 @@ describe('a write that a handler builds', { concurrency: true }, () => {
       await worker.close().then(orm.close);
       assert.deepEqual(await rows(), ['a'], logged.join());
       assert.match(logged.join(), /built a write .* that never ran/);
+    });
+  }
+});
+
+describe('appends that are not awaited stay out of the next transactions on their connection', () => {
+  for (const [name, begin] of Object.entries({
+    drizzle: (single, work) => drizzle(single).transaction(tx => work(tx, sql => tx.execute(sql))),
+    async pg(single, work) {
+      const client = await single.connect();
+      await client.query('BEGIN');
+      await work(client, sql => client.query(sql)).finally(() => client.query('COMMIT').finally(() => client.release()));
+    },
+  })) {
+    test(name, async t => {
+      const { flow, rows, seqs } = setUp(t);
+      const single = new pg.Pool({ connectionString: DATABASE_URL, max: 1 });
+      t.after(() => single.end());
+      let appends;
+      const forgetful = begin(single, async tx => void (appends = Promise.allSettled([1, 2, 3, 4].map(() => append(tx, flow, 'job.a')))));
+      const others = [...'abc'].map(body => begin(single, async (tx, query) => {
+        await query(`INSERT INTO handled (flow_id, body) VALUES ('${flow}', '${body}')`);
+        await setTimeout(100);
+      }));
+
+      await Promise.all([assert.rejects(forgetful, says(/An append has not finished/)), ...others]);
+
+      assert.match((await appends).at(-1).reason.message, /Await every append/);
+      assert.deepEqual([await rows(), await seqs()], [[...'abc'], []]);
     });
   }
 });
