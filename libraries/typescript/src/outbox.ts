@@ -37,14 +37,14 @@ let refusals = 0;
  */
 function appendStatement(outbox: string): string {
   return `DO '${`DECLARE requests refcursor := 'inorder_append'; request jsonb; result text; BEGIN
-    FETCH requests INTO request;
     BEGIN
+      FETCH requests INTO request;
       result := ${quoted(outbox)}.append(request->>'flowId', request->>'kind', request->>'json', request->>'eventId',
         (request->>'expectedSeq')::bigint, (request->>'schema')::integer, request->>'traceparent');
       CLOSE requests;
     EXCEPTION WHEN OTHERS THEN
       result := json_build_object('code', SQLSTATE, 'message', SQLERRM);
-      IF SQLSTATE !~ '^(IN|42|3F)' THEN RAISE; END IF;
+      IF SQLSTATE !~ '^(IN|22|42|3F)' THEN RAISE; END IF;
     END;
     PERFORM set_config('inorder.appended', result, true);
   END`.replaceAll("'", "''")}'`;

@@ -91,7 +91,7 @@ for (const name of Object.keys(ORMS)) {
 
     test('a caught refusal fails the commit', async t => {
       const { flow, row, rows } = setUp(t);
-      for (const [payload, options] of [[{}, { expectedSeq: 9 }], [{ a: NaN }, {}]]) {
+      for (const [payload, options] of [[{}, { expectedSeq: 9 }], [{ a: NaN }, {}], [{}, { schema: 1.5 }], [{}, { traceparent: '\0' }]]) {
         await assert.rejects(async () => orm.transaction(async tx => {
           await append(orm.join(tx), flow, 'job.a', payload, options).catch(ignore);
           await orm.insert(tx, row('a'));
