@@ -9,26 +9,30 @@ interface Chain {
   isUsed?: boolean;
 }
 
-const WRITE = /^\s*(insert|update|del|upsert|merge|create(Many\w*)?$|\$executeRaw)/i;
+const WRITE = /^(insert|update|del|upsert|merge|increment|decrement|truncate|create(Many\w*)?$|\$executeRaw)/;
+/** A fragment such as `updated_at` is not one. */
+const STATEMENT = /^\s*(insert|update|delete|merge|truncate)\s/i;
 
 /** Gives `work` a view of the transaction, and throws if it has built a write there and not run it. */
 export async function runningEveryWrite(db: object, work: (db: object) => Promise<void>): Promise<void> {
   const writes = new Set<Chain>();
-  const called = (result: unknown, name: string, chain: Chain = {}): unknown => {
-    chain.isUsed ||= !isBuilder(result);
+  const called = (result: unknown, name: string, write: RegExp, chain: Chain = {}): unknown => {
+    // A prepared statement may be run for each of no items.
+    chain.isUsed ||= !isBuilder(result) || name === 'prepare';
     if (!isBuilder(result)) return result;
-    if (WRITE.test(name)) writes.add(Object.assign(chain, { write: name.trim().slice(0, 50) }));
+    if (write.test(name)) writes.add(Object.assign(chain, { write: name.trim().slice(0, 50) }));
     return followed(result, chain);
   };
   const followed = (target: object, chain?: Chain): object => new Proxy(target, {
     // Knex's transaction is a function of a table, and that of postgres.js is a template tag.
-    apply: (call, self, parameters) => called(Reflect.apply(call as () => unknown, self, parameters), parameters[0]?.raw?.[0] ?? ''),
+    apply: (call, self, parameters) =>
+      called(Reflect.apply(call as () => unknown, self, parameters), parameters[0]?.raw?.[0] ?? '', STATEMENT),
     get(_, key, view) {
       const member = Reflect.get(target, key);
       if (typeof member === 'function' && key !== 'constructor') {
         // A model's extensions write through `this`. Other objects may have private fields, which a proxy lacks.
         const self = isPrismaModel(target) ? view : target;
-        return new Proxy(member, { apply: (call, _, parameters) => called(Reflect.apply(call, self, parameters), String(key), chain) });
+        return new Proxy(member, { apply: (call, _, parameters) => called(Reflect.apply(call, self, parameters), String(key), WRITE, chain) });
       }
       if (chain && member !== undefined) chain.isUsed = true;
       return !chain && isPrismaModel(member) ? followed(member) : member;

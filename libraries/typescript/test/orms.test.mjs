@@ -284,6 +284,37 @@ describe('a write that a handler builds', { concurrency: true }, () => {
   }
 });
 
+describe('a handler that leaves no write unrun succeeds', { concurrency: true }, () => {
+  for (const [name, spare] of [
+    ['postgres.js', (orm, sql) => [sql`updated_at DESC`, sql`deleted_at IS NULL`]],
+    ['drizzle', (orm, tx, row) => orm.insert(tx, row).prepare('add')],
+  ]) {
+    test(name, async t => {
+      const { row, rows, add, start, logged } = setUp(t);
+      const orm = await open(name, DATABASE_URL);
+      await add();
+      const worker = start(orm.orm, async (event, tx) => {
+        spare(orm, tx, row('spare'));
+        await orm.insert(tx, row('a'));
+      });
+      await eventually(async () => (await rows()).length || logged.length);
+      await worker.close().then(orm.close);
+      assert.deepEqual([await rows(), logged], [['a'], []]);
+    });
+  }
+});
+
+test("Knex's increment fails the event unless it runs", async t => {
+  const { flow, add, start, logged } = setUp(t);
+  const orm = await open('knex', DATABASE_URL);
+  await add();
+  let hasRun = false;
+  const worker = start(orm.orm, async (event, trx) => void (hasRun = trx('handled').where({ flowId: flow }).increment('seq')));
+  await eventually(() => hasRun !== false);
+  await worker.close().then(orm.close);
+  assert.match(logged.join(), /built a write \(increment\) that never ran/);
+});
+
 describe('appends that are not awaited stay out of the next transactions on their connection', () => {
   for (const [name, begin] of Object.entries({
     drizzle: (single, work) => drizzle(single).transaction(tx => work(tx, sql => tx.execute(sql))),
