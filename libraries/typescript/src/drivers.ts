@@ -77,7 +77,7 @@ function watchPg({ Client, Pool }: typeof pg): void {
     const { lease, handler } = context.getStore() ?? {};
     // pool.query calls this in the async context of whoever has released the client.
     const isAttributable = !('release' in client && rest.some(value => typeof value === 'function'));
-    if (isAttributable && lease && !handler && !lease.connection && BEGIN.test(textOf(query))) {
+    if (isAttributable && lease && !handler && !lease.connection && !lease.hasEnded && BEGIN.test(textOf(query))) {
       lease.connection = adopted(client as PoolClient, lease);
     } else if (leasedClients.has(client)) {
       leasedClients.get(client)?.(query);

@@ -51,6 +51,7 @@ export async function leased<Db, T>(
   try {
     await Promise.race([abandoned, watched(lease, () => orm.transaction(db => watched(lease, () => run(db))))]).finally(() => {
       clearTimeout(timer);
+      lease.hasEnded = true;
       lease.restartTimer = () => undefined;
       lease.connection?.release(reason);
     });

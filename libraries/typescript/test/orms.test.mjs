@@ -343,6 +343,22 @@ describe('appends that are not awaited stay out of the next transactions on thei
   }
 });
 
+test('a transaction that begins after its time limit leaves no listener on the connection', async t => {
+  const { start } = setUp(t);
+  const single = new pg.Pool({ connectionString: DATABASE_URL, max: 1 });
+  t.after(() => single.end());
+  const client = await single.connect();
+  const listeners = client.connection.listenerCount('errorMessage');
+  const worker = start(drizzle(single), ignore, { database: { connectionString: DATABASE_URL, connectionTimeoutMillis: 500 } });
+  await eventually(() => single.waitingCount > 0);
+  await worker.close();
+
+  client.release();
+
+  await eventually(() => single.idleCount === 1);
+  assert.equal(client.connection.listenerCount('errorMessage'), listeners);
+});
+
 test("Knex's own commit and rollback fail the event", async t => {
   const orm = await open('knex', DATABASE_URL);
   for (const end of ['commit', 'rollback']) {
