@@ -17,6 +17,11 @@ const BOUNDS: Record<string, [string, (value: bigint, bound: bigint) => boolean]
   multipleOf: ['a multiple of', (value, bound) => value % bound === 0n],
 };
 
+const POSIX_CLASSES: Record<string, string> = {
+  alnum: '0-9A-Za-z', alpha: 'A-Za-z', ascii: '\\x00-\\x7f', blank: '\\t ', cntrl: '\\x00-\\x1f\\x7f', digit: '0-9', graph: '!-~',
+  lower: 'a-z', print: ' -~', punct: '!-/:-@[-`{-~', space: '\\t-\\r ', upper: 'A-Z', word: '\\w', xdigit: '0-9A-Fa-f',
+};
+
 /** The payload again, with each number as its exact text after a #, and each string after a $. */
 interface Exact { tree: unknown }
 
@@ -90,7 +95,7 @@ function scaled(text: string): bigint {
   return BigInt(whole + fraction) * 10n ** BigInt(NUMBER_DIGITS + shift);
 }
 
-/** The producer's \s is ASCII, its dot matches all but a line feed, and it is lenient about escapes and braces. */
+/** The producer's \s is ASCII, its dot matches all but a line feed, and it is lenient about escapes, braces and brackets. */
 function translated(pattern: string): RegExp {
   const classes: Record<string, string> = { '\\s': '\\t\\n\\f\\r ', '\\S': '\\0-\\x08\\v\\x0e-\\x1f!-\\u{10ffff}' };
   const escape = (text: string): string => {
@@ -98,9 +103,11 @@ function translated(pattern: string): RegExp {
     return classes[text] ?? (/^\\[^\da-z]$/iu.test(text) ? `\\u{${text.codePointAt(1)?.toString(16)}}` : text);
   };
   const escapes = /\\[pPu]\{[^}]*\}|\\./gsu;
-  return new RegExp(pattern.replace(/\[\^?(?:\\.|[^\]\\])*\]|\\[pPu]\{[^}]*\}|\\.|\{\d+(?:,\d*)?\}|[.{}\]]/gsu, token => {
+  const tokens = /\[\^?\]?(?:\[:\^?[a-z]+:\]|\\.|[^\]\\])*\]|\\[pPu]\{[^}]*\}|\\.|\{\d+(?:,\d*)?\}|[.{}\]]/gsu;
+  return new RegExp(pattern.replace(tokens, token => {
     if (token.length === 1) return token === '.' ? '[^\\n]' : `\\${token}`;
-    const source = token.replace(/(?<=\\[dws])-(?!\])/gi, '\\-').replace(escapes, escape);
+    const source = token.replace(/^(\[\^?)\](?!$)/, '$1\\]').replace(/(?<=\\[dws]|.\[:[a-z]+:\])-(?!\])/gi, '\\-')
+      .replace(/(?!^)\[:([a-z]+):\](?!$)/g, (all, name: string) => POSIX_CLASSES[name] ?? all).replace(escapes, escape);
     return token in classes ? `[${source}]` : source;
   }), 'u');
 }

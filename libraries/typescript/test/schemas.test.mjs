@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { append, InvalidRequest, readEvents, transaction } from 'inorder';
+import { append, InvalidRequest, Producer, readEvents, transaction } from 'inorder';
 import pg from 'pg';
 import { open, ORMS } from './orms.mjs';
 import { DATABASE_URL, eventually, newName, pool, PRODUCER_URL } from './support.mjs';
@@ -30,6 +30,21 @@ test('append has the verdict of the producer in every case', async t => {
 
   for (const [i, [schema, ...values]] of cases.entries()) {
     for (const value of values) assert.equal(await verdict(name, `e${i}`, `{"v":${value.slice(1)}}`), value[0], `${schema} ${value}`);
+  }
+});
+
+test('a class in a pattern is read as the producer reads it', async t => {
+  for (const [pattern, valid, invalid] of [
+    ['^[[:alpha:]]+$', 'ab', 'a]'], ['^[^[:space:]]+$', 'ab', 'a\vb'], ['^[[:digit:]-z[:punct:]]+$', '1-z[', 'a'],
+    ['^[]a]+$', 'a]', 'b'], ['^\\[[^]]+]$', '[ab]', '[a]]'], ['^[:alpha:]$', ':', 'b'],
+  ]) {
+    const name = newName(t);
+    await register(name, JSON.stringify({ paid: { 1: { properties: { v: { pattern } } } } }));
+    for (const [v, expected] of [[valid, '+'], [invalid, '-']]) {
+      assert.equal(await verdict(name, 'paid', { v }), expected, `${pattern} ${v}`);
+      const advanced = new Producer(PRODUCER_URL).advance(name, `${name}.paid`, { v });
+      assert.equal(await advanced.then(() => '+', error => error instanceof InvalidRequest && '-'), expected, `${pattern} ${v}`);
+    }
   }
 });
 
