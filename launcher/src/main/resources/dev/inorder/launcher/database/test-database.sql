@@ -44,7 +44,9 @@ EXECUTE format($$CREATE OR REPLACE FUNCTION @outbox@.epoch_home(own_table oid) R
 INSERT INTO @outbox@.epoch (number, incarnation, opened_at, home) SELECT 1, id, 0, 'test' FROM @outbox@.identity
 ON CONFLICT (number) DO UPDATE SET home = excluded.home;
 
-DROP SCHEMA IF EXISTS inorder_test CASCADE;
+IF to_regproc('inorder_test.append_timeout') IS NOT NULL THEN
+  DROP SCHEMA inorder_test CASCADE;
+END IF;
 CREATE SCHEMA inorder_test;
 
 CREATE TABLE inorder_test.delivered (

@@ -139,6 +139,16 @@ class TestDatabaseIT {
   }
 
   @Test
+  void usersSchemaOfTheSameNameIsKept() throws Exception {
+    var database = newDatabase("template1");
+    execute(database, "CREATE SCHEMA inorder_test; CREATE TABLE inorder_test.mine AS SELECT 1");
+
+    assertThatThrownBy(() -> execute(database, script(ORDER, "")))
+        .hasMessageContaining("\"inorder_test\" already exists");
+    assertThat(sql(database, "TABLE inorder_test.mine")).containsExactly("1");
+  }
+
+  @Test
   void nodeRefusesTheDatabaseOfTests() throws Exception {
     var database = prepared(READS_ITSELF);
 
