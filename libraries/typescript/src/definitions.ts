@@ -49,7 +49,7 @@ function checkOf(definition: string, outbox: string, kind: string, version: numb
   try {
     return compile(definition, kind, version);
   } catch (error) {
-    return unchecked(`Ajv cannot compile the schema of ${kind}: ${String(error)}`);
+    return unchecked(`Ajv cannot use the schema of ${kind}: ${(error as Error).message}`);
   }
 }
 

@@ -34,13 +34,16 @@ export function compile(definition: string, kind: string, version: number): Chec
   const exact = definition.replace(BOUND, (all, key: string, text: string) => (text.length > 15 ? `${key}"${text}"` : all));
   const schema: AnySchema | undefined = JSON.parse(exact).events?.[kind.slice(kind.indexOf('.') + 1)]?.[version];
   if (schema === undefined) return () => undefined;
+  const text = JSON.stringify(schema);
+  const misread = /"(\$dynamicRef|unevaluatedItems)":/.exec(text) ?? (text.includes('"if":') && /"(unevaluatedProperties)":/.exec(text));
+  if (misread) throw new Error(`it would refuse valid payloads because of ${misread[1]}`);
   const validate = validator().compile(schema);
   const check: Check = payload => {
     if (validate.call({ tree: exactTree(payload) }, JSON.parse(payload))) return undefined;
     return validate.errors?.slice(0, 5).map(({ instancePath, message, params }) =>
       `/payload${instancePath}: ${message} ${params.additionalProperty ?? params.unevaluatedProperty ?? ''}`.trim().slice(0, 300)).join('; ');
   };
-  const limited = /"pattern(Properties)?":/.test(JSON.stringify(schema)) ? withTimeout(check) : check;
+  const limited = /"pattern(Properties)?":/.test(text) ? withTimeout(check) : check;
   return payload => {
     try {
       return limited(payload);

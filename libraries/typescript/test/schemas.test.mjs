@@ -84,6 +84,16 @@ test('a pattern that backtracks is given up', async t => {
   assert.equal(await verdict(name, 'paid', { v: `${'a'.repeat(100)}b` }), '-');
 });
 
+test('a schema that Ajv would misread is left to the consumer, with a warning', async t => {
+  const name = newName(t);
+  await register(name, '{"paid":{"1":{"if":{"properties":{"a":true}},"unevaluatedProperties":false}}}');
+  const warned = once(process, 'warning');
+
+  assert.equal(await verdict(name, 'paid', { a: 1 }), '+');
+
+  assert.match((await warned)[0].message, /unevaluatedProperties/);
+});
+
 test('a role with the grants of release 0.4 appends with a warning', async t => {
   const [name, released] = [newName(t), new pg.Pool({ connectionString: DATABASE_URL.replace('user=app', 'user=released') })];
   t.after(() => released.end());
