@@ -1,7 +1,9 @@
 """An append checks its payload as the producer does."""
 
 import asyncio
+import json
 import os
+from functools import partial
 from pathlib import Path
 
 import asyncpg
@@ -40,7 +42,10 @@ def test_append_and_the_producer_agree_on_every_case(db, name):
             event = (name, f"{name}.e{i}", f'{{"v":{value[1:]}}}')
             with db.transaction():
                 in_sql = verdict(lambda event=event: inorder.append(db, *event, savepoint=True))
-            assert (in_sql, verdict(lambda event=event: producer.advance(*event))) == (value[0], value[0]), (schema, value)
+            assert (in_sql, verdict(lambda event=event: producer.advance(*event))) == (value[0], value[0]), (
+                schema,
+                value,
+            )
 
 
 def test_invalid_payload_is_named_and_its_transaction_cannot_commit(url, db, name):
@@ -98,3 +103,42 @@ def test_role_with_the_grants_of_release_0_4_appends_with_one_warning(url, name,
 
     [warning] = warnings()
     assert "append_validated" in warning
+
+
+@pytest.mark.parametrize(
+    ("schema", "valid", "invalid"),
+    [
+        ({"pattern": "^/users/{id}{,3}$"}, "/users/{id}{,3}", "/users/1"),
+        ({"pattern": r"^\x{41}\Q.$\E[[:alpha:]$][]a]$"}, "A.$$]", "Ax$$]"),
+        ({"pattern": r"^[\p{L}\s\d-]+$"}, "Zoë 1-2", "Zoë\xa01"),
+        ({"pattern": r"^\S[^\p{L}\w]$"}, "\v١", " ١"),
+        ({"patternProperties": {r"^[\w-.]+$": {"type": "integer"}}}, {"a-": 1}, {"a-": "1"}),
+        ({"patternProperties": {r"^\p{L}$": True}, "additionalProperties": False}, {"é": 1}, {"1": 1}),
+        ({"patternProperties": {"^(?<n>a)$": True}, "unevaluatedProperties": False}, {"a": 1}, {"a\n": 1}),
+        (
+            {"patternProperties": {"a": {"minimum": 1}}, "items": {"$ref": "#/properties/v/patternProperties/a"}},
+            [1],
+            [0],
+        ),
+        ({"const": {"$schema": "x"}}, {"$schema": "x"}, {}),
+        ({"minimum": 0.5}, 1, float("nan")),
+    ],
+)
+def test_append_and_the_producer_agree_where_python_reads_a_schema_differently(db, name, schema, valid, invalid):
+    register(name, json.dumps({"paid": {"1": {"properties": {"v": schema}}}}))
+    producer = inorder.Producer(os.environ["PRODUCER_URL"])
+
+    for append in (lambda *event: inorder.append(db, *event, savepoint=True), producer.advance):
+        with db.transaction():
+            verdicts = [verdict(partial(append, name, f"{name}.paid", {"v": value})) for value in (valid, invalid)]
+        assert verdicts == ["+", "-"]
+
+
+def test_schema_that_the_library_cannot_read_is_skipped_with_one_warning(db, name, warnings):
+    schema = {"allOf": [{"patternProperties": {r"\p{L}": True}}], "unevaluatedProperties": False}
+    register(name, json.dumps({"paid": {"1": schema}}))
+    with db.transaction():
+        assert [inorder.append(db, name, f"{name}.paid", {"é": n}) for n in range(2)] == [1, 2]
+
+    [warning] = warnings()
+    assert f"{name}.paid are not checked" in warning

@@ -4,10 +4,9 @@ import re
 import time
 from typing import Any
 
-from ._calls import log
 from ._driver import Driver
 from ._errors import InvalidRequest
-from ._schemas import faults
+from ._schemas import faults, warn_once
 from ._sql import query
 
 # Without a digest, append_validated writes nothing and returns the definition. The append itself reports other errors.
@@ -26,7 +25,6 @@ _UNCHECKED = (
 _CACHE_SECONDS, _CACHE_SIZE = 1, 1000
 
 _cache: dict[tuple[str, str, int], tuple[float, str]] = {}
-_warned: set[str] = set()
 
 
 async def check_payload(driver: Driver, outbox: str, values: dict[str, Any]) -> None:
@@ -45,9 +43,7 @@ async def check_payload(driver: Driver, outbox: str, values: dict[str, Any]) -> 
         return
     if definition == "denied":
         definition = ""
-        if outbox not in _warned:
-            _warned.add(outbox)
-            log.warning(_UNCHECKED, outbox)
+        warn_once(_UNCHECKED % outbox)
     if len(_cache) >= _CACHE_SIZE:
         _cache.clear()
     _cache[key] = (time.monotonic() + _CACHE_SECONDS, definition)

@@ -85,7 +85,7 @@ def payload_json(payload: object) -> str:
     payload = {} if payload is None else payload
     try:
         text = payload if isinstance(payload, str) else _json(_ANY.dump_python(payload, by_alias=True))
-        json.loads(text.encode())  # Other text could add members to an HTTP request.
+        json.loads(text.encode(), parse_constant=int)  # Other text could add members to a request. int refuses NaN.
     except ValueError as error:
         raise InvalidRequest(f"the payload is not JSON: {error}") from error
     return text
