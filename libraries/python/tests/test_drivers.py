@@ -3,8 +3,10 @@
 import asyncio
 import contextlib
 import inspect
+import os
 
 import asyncpg
+import httpx
 import psycopg
 import psycopg2
 import psycopg_pool
@@ -154,3 +156,31 @@ def test_asyncpg_is_refused_outside_a_transaction(url, name):
             assert (await inorder.read_flow_async(own, name, "job")).seq == 0
 
     asyncio.run(main())
+
+
+@pytest.mark.parametrize("savepoint", [False, True])
+def test_caught_error_in_reading_the_definition_does_not_roll_back_silently(in_transaction, name, rows, savepoint):
+    httpx.put(f"{os.environ['PRODUCER_URL']}/flow-types/{name}", json={"type": name}).raise_for_status()
+
+    @in_transaction
+    async def _(transaction):
+        await transaction.execute(f"INSERT INTO {name} VALUES (1)")
+        await transaction.execute("SET TRANSACTION READ ONLY")  # The read locks the row of an unused kind.
+        with pytest.raises(Exception, match="read-only"):
+            await transaction.call("append", name, f"{name}.a", savepoint=savepoint)
+        with contextlib.nullcontext() if savepoint else pytest.raises(Exception, match="savepoint=True"):
+            await transaction.end("commit")
+
+    assert rows() == [1] * savepoint
+
+
+def test_append_and_read_work_in_the_callers_pipeline(url, db, name):
+    async def main():
+        async with await psycopg.AsyncConnection.connect(url) as own, own.pipeline():
+            assert await inorder.append_async(own, name, f"job.{name}") == 1
+            with pytest.raises(inorder.Stale):
+                await inorder.append_async(own, name, "job.a", expected_seq=9, savepoint=True)
+
+    asyncio.run(main())
+    with db.pipeline(), db.transaction():
+        assert (inorder.append(db, name, f"job.{name}.b"), inorder.read_flow(db, name, "job").seq) == (2, 2)

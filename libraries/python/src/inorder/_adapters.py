@@ -61,7 +61,8 @@ class Psycopg(_Libpq):
 
     async def query(self, sql: str, values: Values) -> list[Any]:
         cursor = await self._send(sql, values)
-        return list(await done(cursor.fetchall())) if cursor.description else []
+        # In the caller's pipeline, there is no description before the fetch.
+        return list(await done(cursor.fetchall())) if cursor.description or sql.startswith("SELECT") else []
 
     async def query_in_savepoint(self, sql: str, values: Values) -> list[Any]:
         import psycopg
@@ -81,7 +82,7 @@ class Psycopg(_Libpq):
             errors.append(error)
         if errors:
             raise errors[0]
-        return list(await done(cursor.fetchall()))
+        return list(await done(cursor.fetchall())) if cursor.description else []
 
     async def _send(self, sql: str, values: Values) -> Any:
         from psycopg.rows import scalar_row

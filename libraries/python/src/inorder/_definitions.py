@@ -7,7 +7,7 @@ from typing import Any
 from ._driver import Driver
 from ._errors import InvalidRequest
 from ._schemas import faults, warn_once
-from ._sql import query
+from ._sql import query, query_in_savepoint
 
 # Without a digest, append_validated writes nothing and returns the definition. The append itself reports other errors.
 _READ = """DO $read$ BEGIN
@@ -37,7 +37,7 @@ async def check_payload(driver: Driver, outbox: str, values: dict[str, Any]) -> 
     # The cached definition may be outdated, so only one that was just read may refuse.
     if time.monotonic() < expiry and not (definition and faults(definition, kind, version, payload)):
         return
-    await query(driver, _READ.format(outbox, kind))
+    await query_in_savepoint(driver, _READ.format(outbox, kind))
     [definition] = await query(driver, "SELECT current_setting('inorder.definition')")
     if not definition:
         return

@@ -62,15 +62,15 @@ async def _append(
 ) -> int:
     if await driver.is_autocommit():
         raise RuntimeError(_AUTOCOMMIT)
-    try:
-        values = arguments(*event, **options)
-        async with driver.exclusive():
+    async with driver.exclusive():
+        try:
+            values = arguments(*event, **options)
             await check_payload(driver, quoted(outbox), values)
-        [seq] = await query_in_savepoint(driver, _APPEND.format(quoted(outbox)), **values)
-    except Exception as error:
-        if not savepoint and (isinstance(error, InorderError) or sqlstate(error)):
-            await forbid_commit(driver)
-        raise
+            [seq] = await query_in_savepoint(driver, _APPEND.format(quoted(outbox)), **values)
+        except Exception as error:
+            if not savepoint and (isinstance(error, InorderError) or sqlstate(error)):
+                await forbid_commit(driver)
+            raise
     if call := current_call():
         call.has_appended = True
         call.note_write((await driver.native()).db, "append", "")
@@ -104,7 +104,7 @@ async def read_events_async(db: Any, flow_id: Id, after_seq: int = 0, *, outbox:
 async def _read(driver: Driver, sql: str, flow_id: Id, value: object) -> list[Any]:
     # A refusal that aborted the caller's transaction would turn its commit into a silent rollback.
     run = query if await driver.is_autocommit() else query_in_savepoint
-    async with driver.reading():
+    async with driver.exclusive(), driver.reading():
         return list(map(json.loads, await run(driver, sql, flow_id=checked_id("flow_id", flow_id), value=value)))
 
 

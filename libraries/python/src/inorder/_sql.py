@@ -32,17 +32,16 @@ async def query(driver: Driver, sql: str, /, **values: object) -> list[Any]:
 
 
 async def query_in_savepoint(driver: Driver, sql: str, /, **values: object) -> list[Any]:
-    """Does the same in a transaction, which stays usable after an error."""
-    async with driver.exclusive():
-        with _refusals():
-            try:
-                return await driver.query_in_savepoint(sql, values)
-            except Exception as error:
-                if sqlstate(error) not in ("", _ABORTED):
-                    with suppress(Exception):  # The connection is lost, and the first error has the cause.
-                        await driver.query(f"ROLLBACK TO {SAVEPOINT}", {})
-                        await driver.query(RELEASE, {})
-                raise
+    """Does the same in a transaction, which stays usable after an error. Call it within `driver.exclusive`."""
+    with _refusals():
+        try:
+            return await driver.query_in_savepoint(sql, values)
+        except Exception as error:
+            if sqlstate(error) not in ("", _ABORTED):
+                with suppress(Exception):  # The connection is lost, and the first error has the cause.
+                    await driver.query(f"ROLLBACK TO {SAVEPOINT}", {})
+                    await driver.query(RELEASE, {})
+            raise
 
 
 async def forbid_commit(driver: Driver) -> None:
