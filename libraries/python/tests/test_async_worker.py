@@ -1,6 +1,7 @@
 import asyncio
 import contextlib
 import threading
+from types import SimpleNamespace
 
 import asyncpg
 import psycopg_pool
@@ -165,6 +166,26 @@ async def leaves_a_task(event, db):
     asyncio.create_task(later())
 
 
+async def fail_with(db):
+    await db.execute(text("SELECT 1"))
+    raise ValueError("the task ran")
+
+
+async def leaves_a_task_that_has_failed(event, db):
+    await asyncio.wait([asyncio.create_task(fail_with(db))])
+
+
+async def leaves_a_task_with_a_timeout(event, db):
+    asyncio.create_task(asyncio.wait_for(fail_with(db), 60))
+
+
+async def leaves_a_task_of_a_decorated_method(event, db):
+    async def decorated(*arguments):
+        await fail_with(arguments[0].repository.session)
+
+    asyncio.create_task(decorated(SimpleNamespace(repository=SimpleNamespace(session=db))))
+
+
 @pytest.mark.parametrize(
     ("handler", "message"),
     [
@@ -173,6 +194,9 @@ async def leaves_a_task(event, db):
         (exits, "SystemExit: a test"),
         (awaits_a_cancelled_task, "CancelledError"),
         (leaves_a_task, "the task ran"),
+        (leaves_a_task_that_has_failed, "the task ran"),
+        (leaves_a_task_with_a_timeout, "the task ran"),
+        (leaves_a_task_of_a_decorated_method, "the task ran"),
     ],
 )
 def test_event_fails_unless_its_handler_finishes_in_the_transaction(url, name, append, fails_with, handler, message):
@@ -235,3 +259,23 @@ def test_cancelled_run_lets_the_running_transaction_commit(url, name, append, ro
 
     append("a")
     assert (asyncio.run(main()), rows()) == ((True, 1), [1])
+
+
+def test_applications_task_factory_still_creates_the_tasks(url, name, append, eventually):
+    worker, created, seen = inorder.AsyncWorker(url, name), [], []
+
+    def create_task(loop, coroutine, **options):
+        created.append(asyncio.Task(coroutine, loop=loop, **options))
+        return created[-1]
+
+    @worker.on(f"job.{name}.a")
+    async def handle(event):
+        seen.append(asyncio.create_task(asyncio.sleep(0)) in created)
+
+    async def main():
+        asyncio.get_running_loop().set_task_factory(create_task)
+        async with worker:
+            return await asyncio.to_thread(eventually, lambda: seen)
+
+    append("a")
+    assert asyncio.run(main()) == [True]

@@ -5,7 +5,7 @@ import logging
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
@@ -24,6 +24,7 @@ class Call:
     is_external: bool
     own_loop: asyncio.AbstractEventLoop | None = None  # A loop that ends with the call
     mistake: Exception | None = None  # This fails the event even if the handler catches it.
+    tasks: list[asyncio.Task[Any]] = field(default_factory=list)
     has_appended: bool = False
     is_over: bool = False
 

@@ -118,7 +118,7 @@ class Handlers:
             if driver and driver.is_async:
                 if not inspect.isawaitable(result):
                     raise TypeError(f"The handler of {event.kind} must be an async def, because db is asynchronous")
-                result = await on_shared_loop(result, db)
+                result = await on_shared_loop(result, call, db)
             elif inspect.iscoroutine(result):
                 result = self._run_coroutine(on_own_loop(result, call))
             if any(isinstance(each, _UNFINISHED) for each in (result if isinstance(result, list) else [result])):

@@ -1,31 +1,49 @@
 """Keeps the tasks that an asynchronous handler starts within its transaction."""
 
 import asyncio
-import inspect
+import gc
 import re
 import traceback
 from collections.abc import Awaitable, Callable
-from contextlib import suppress
+from contextvars import Context
+from functools import partial
+from types import CoroutineType, FrameType, FunctionType, ModuleType
 from typing import Any
 
-from ._calls import Call
+from ._calls import Call, current_call
 from ._pools import OTHER_LOOP, protect_pools
 
 _TIMEOUT = 5
+_REFERENCES_DEPTH = 8
+_SHARED = (type, ModuleType, FrameType, Context, asyncio.AbstractEventLoop, asyncio.Future)  # These lead everywhere.
 _LEFT = "The handler returned, but left {} running; await or cancel its tasks"
+
+
+class _RecordingFactory:
+    """Adds a loop's new tasks to the call that starts them. Its earlier task factory still creates them."""
+
+    def __init__(self, earlier: Any) -> None:
+        self._earlier = earlier
+
+    def __call__(self, loop: asyncio.AbstractEventLoop, coroutine: Any, **options: Any) -> Any:
+        create = partial(self._earlier, loop) if self._earlier else partial(asyncio.Task, loop=loop)
+        task = create(coroutine, **options)
+        if call := current_call():
+            call.tasks.append(task)
+        return task
+
+
+def _record_tasks() -> None:
+    loop = asyncio.get_running_loop()
+    if not isinstance(loop.get_task_factory(), _RecordingFactory):
+        loop.set_task_factory(_RecordingFactory(loop.get_task_factory()))
 
 
 async def on_own_loop(handler: Awaitable[object], call: Call) -> object:
     """Finishes the tasks that the handler starts, and raises any error of theirs that it has not looked at."""
-    tasks: list[asyncio.Task[Any]] = []
-
-    def create_task(loop: asyncio.AbstractEventLoop, coroutine: Any, **options: Any) -> asyncio.Task[Any]:
-        tasks.append(asyncio.Task(coroutine, loop=loop, **options))
-        return tasks[-1]
-
+    _record_tasks()
     protect_pools()
     call.own_loop = asyncio.get_running_loop()
-    call.own_loop.set_task_factory(create_task)
     try:
         result = await handler
     except Exception as error:
@@ -34,23 +52,24 @@ async def on_own_loop(handler: Awaitable[object], call: Call) -> object:
             raise RuntimeError(OTHER_LOOP) from error
         raise
     await _finish(lambda: asyncio.all_tasks() - {asyncio.current_task()})
-    _raise_unnoticed(tasks)
+    _raise_unnoticed(call)
     return result
 
 
-async def on_shared_loop(handler: Awaitable[object], db: Any) -> object:
-    """Does the same for the tasks that have `db`, which could otherwise write in another event's transaction.
+async def on_shared_loop(handler: Awaitable[object], call: Call, db: Any) -> object:
+    """Does the same, but waits only for the tasks that have `db`, which could write in another event's transaction.
 
-    The loop's other tasks belong to the application, or to libraries that keep them running.
+    Libraries keep some of the others running.
     """
-    earlier = asyncio.all_tasks()
 
     def using_db() -> set[asyncio.Task[Any]]:
-        return {task for task in asyncio.all_tasks() - earlier if _has(task.get_coro(), db)}
+        return {task for task in call.tasks if not task.done() and _has(task.get_coro(), db)}
 
+    _record_tasks()
     try:
         result = await handler
-        _raise_unnoticed(await _finish(using_db))
+        await _finish(using_db)
+        _raise_unnoticed(call)
         return result
     except BaseException:
         if left := using_db():  # `gather` leaves the others running when one fails.
@@ -60,29 +79,34 @@ async def on_shared_loop(handler: Awaitable[object], db: Any) -> object:
         raise
 
 
-async def _finish(running: Callable[[], set[Any]]) -> list[asyncio.Task[Any]]:
-    finished: list[asyncio.Task[Any]] = []
+async def _finish(running: Callable[[], set[Any]]) -> None:
     while tasks := running():
         if pending := (await asyncio.wait(tasks, timeout=_TIMEOUT))[1]:
             raise RuntimeError(_LEFT.format(pending))
-        finished += tasks
-    return finished
 
 
-def _raise_unnoticed(tasks: list[asyncio.Task[Any]]) -> None:
-    for task in tasks:
+def _raise_unnoticed(call: Call) -> None:
+    for task in call.tasks:
         if task._log_traceback:  # asyncio has no public way to tell that an exception was never retrieved.
             task.result()
 
 
 def _has(coroutine: Any, db: Any) -> bool:
-    """Looks at the variables of a suspended call stack, and at their attributes, such as a repository's session."""
+    """Follows the references of a suspended call stack, as through a decorator's arguments or a repository."""
     if getattr(coroutine, "__qualname__", "") == "Connection._cancel":
         return False  # With this task, asyncpg cancels a statement.
-    while inspect.iscoroutine(coroutine) and coroutine.cr_frame:
-        for value in coroutine.cr_frame.f_locals.values():
-            with suppress(AttributeError):
-                if value is db or any(each is db for each in object.__getattribute__(value, "__dict__").values()):
-                    return True
-        coroutine = coroutine.cr_await
+    seen, found = set(), [coroutine]
+    for _ in range(_REFERENCES_DEPTH):
+        level, found = found, []
+        for value in level:
+            if value is db:
+                return True
+            kind = type(value)  # isinstance would make a lazy proxy load its object.
+            if id(value) in seen or issubclass(kind, _SHARED):
+                continue
+            seen.add(id(value))
+            if kind is CoroutineType:  # The depth of the stack does not count.
+                level += [value.cr_await, *(value.cr_frame.f_locals.values() if value.cr_frame else ())]
+            else:
+                found += (value.__closure__ or ()) if kind is FunctionType else gc.get_referents(value)
     return False
