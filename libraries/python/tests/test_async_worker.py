@@ -279,3 +279,17 @@ def test_applications_task_factory_still_creates_the_tasks(url, name, append, ev
 
     append("a")
     assert asyncio.run(main()) == [True]
+
+
+def test_handler_that_catches_its_cancellation_does_not_commit(url, db, name, append):
+    worker, started = inorder.AsyncWorker(url, name, shutdown_timeout=0.1), threading.Event()
+
+    @worker.on(f"job.{name}.a")
+    async def handle(event):
+        started.set()
+        with contextlib.suppress(BaseException):
+            await asyncio.Event().wait()
+
+    append("a")
+    assert run(worker, lambda: started.wait(120))
+    assert db.execute("SELECT seq FROM inbox.peek(%s)", [name]).fetchall() == [(1,)]

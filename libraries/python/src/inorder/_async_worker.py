@@ -65,13 +65,14 @@ class AsyncWorker(BaseWorker):
 
     async def _cancel(self) -> None:
         self._is_cancelling = True
+        self._watchdog.revoke_all()  # A handler may catch its cancellation, and return without having done its work.
         tasks = [task for _, task in self._run.jobs]
         try:
             for task in tasks:
                 task.cancel()
             await asyncio.wait(tasks, timeout=_ROLLBACK_TIMEOUT)
         finally:
-            self._watchdog.cut_all()  # A handler that ignores its cancellation must not commit later.
+            self._watchdog.cut_all()  # A handler that ignores its cancellation must not keep its locks.
             self._is_running, self._loop = False, None
             await self._own.close()
 

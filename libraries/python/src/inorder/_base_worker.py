@@ -68,7 +68,7 @@ class Run:
 
 
 class _Replaced(BaseException):
-    """Ends a job that waited so long for a connection that another has taken its place."""
+    """Ends a job that waited so long for a connection that another has taken its place, or that is cancelled."""
 
 
 class BaseWorker(Handlers, ABC):
@@ -213,6 +213,8 @@ class BaseWorker(Handlers, ABC):
                         if lease.is_replaced:
                             raise _Replaced
                         yield db, driver, lease.mark
+                        if lease.is_replaced:
+                            raise _Replaced
             except Exception as error:
                 if lease.is_replaced:
                     raise _Replaced from error

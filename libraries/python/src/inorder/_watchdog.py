@@ -74,6 +74,11 @@ class Watchdog:
         finally:
             self._leases.remove(lease)
 
+    def revoke_all(self) -> None:
+        """Keeps the open transactions from committing."""
+        for lease in self._leases:
+            lease.is_replaced = True
+
     def cut_all(self) -> None:
         for lease in self._leases.copy():
             if lease.native:
