@@ -54,15 +54,18 @@ def test_fastapi_shares_its_pool_with_the_worker_in_each_lifespan(url, name, row
     assert (rows(), warnings()) == ([*range(-20, 0), *range(1, 21)], [])
 
 
-@pytest.mark.parametrize("pre_ping", [False, True])
-def test_plain_worker_leaves_fastapis_pool_intact_and_names_async_worker(url, name, rows, fails_with, pre_ping):
+@pytest.mark.parametrize(("pre_ping", "is_async"), [(False, True), (True, True), (False, False)])
+def test_plain_worker_leaves_fastapis_pool_intact_and_names_async_worker(
+    url, name, rows, fails_with, pre_ping, is_async
+):
     sessions = async_sessionmaker(create_async_engine(with_asyncpg(url), pool_pre_ping=pre_ping))
     worker = inorder.Worker(url, name)
 
-    @worker.on(f"job.{name}.a")
     async def bill(event):
         async with sessions.begin() as session:
             await session.execute(text("SELECT 1"))
+
+    worker.on(f"job.{name}.a")(bill if is_async else lambda event: asyncio.run(bill(event)))
 
     @contextlib.asynccontextmanager
     async def running():
@@ -293,3 +296,23 @@ def test_handler_that_catches_its_cancellation_does_not_commit(url, db, name, ap
     append("a")
     assert run(worker, lambda: started.wait(120))
     assert db.execute("SELECT seq FROM inbox.peek(%s)", [name]).fetchall() == [(1,)]
+
+
+def test_plain_workers_handler_can_send_its_work_to_the_applications_loop(url, name, append, eventually):
+    worker, seen = inorder.Worker(url, name), []
+
+    async def main():
+        async with asyncpg.create_pool(url, min_size=1, max_size=1) as pool:
+            loop = asyncio.get_running_loop()
+
+            @worker.on(f"job.{name}.a")
+            async def read(event):
+                seen.append(
+                    await asyncio.wrap_future(asyncio.run_coroutine_threadsafe(pool.fetchval("SELECT 1"), loop))
+                )
+
+            with worker:
+                return await asyncio.to_thread(eventually, lambda: seen)
+
+    append("a")
+    assert asyncio.run(main()) == [1]

@@ -2,6 +2,7 @@
 
 import asyncio
 import logging
+import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
@@ -22,6 +23,7 @@ class Call:
     connection: Any
     on_other_write: Callable[["Call", str, str], None]  # It gets the library, and the database's name.
     is_external: bool
+    blocked_thread: int | None  # The thread that waits for the handler, unless that runs on the application's loop
     own_loop: asyncio.AbstractEventLoop | None = None  # A loop that ends with the call
     mistake: Exception | None = None  # This fails the event even if the handler catches it.
     tasks: list[asyncio.Task[Any]] = field(default_factory=list)
@@ -31,6 +33,11 @@ class Call:
     def note_write(self, connection: Any, library: str, database: str) -> None:
         if connection is not self.connection:
             self.on_other_write(self, library, database)
+
+    def is_on_own_loop(self) -> bool:
+        """Returns whether the running loop ends with the call. The handler may have started it, as with asyncio.run."""
+        loop = asyncio._get_running_loop()
+        return bool(loop and (loop is self.own_loop or threading.get_ident() == self.blocked_thread))
 
     def refuse(self, message: str) -> None:
         self.mistake = RuntimeError(message)

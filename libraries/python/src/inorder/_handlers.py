@@ -3,6 +3,7 @@
 import asyncio
 import inspect
 import re
+import threading
 from collections.abc import AsyncGenerator, Awaitable, Callable, Coroutine, Generator, Sequence
 from concurrent.futures import Future
 from dataclasses import dataclass, replace
@@ -17,6 +18,7 @@ from ._calls import W3C, Call, log, running
 from ._driver import Driver
 from ._events import Event, parsed_payload
 from ._frameworks import observing
+from ._pools import protect_pools
 from ._tasks import on_own_loop, on_shared_loop
 
 Handler = TypeVar("Handler", bound=Callable[[Event[Any]], object] | Callable[[Event[Any], Any], object])
@@ -106,7 +108,10 @@ class Handlers:
         """Returns whether the handler has appended an event. A SQLite file has no driver."""
         route = self._route(event)
         connection = (await driver.native()).db if driver else db
-        call = Call(event.traceparent, connection, self._on_other_write, route.is_external)
+        thread = None if driver and driver.is_async else threading.get_ident()
+        call = Call(event.traceparent, connection, self._on_other_write, route.is_external, thread)
+        if thread:
+            protect_pools()
         parent = W3C.extract({"traceparent": event.traceparent or ""})
         attributes = {"inorder.flow_id": event.flow_id, "inorder.event_id": event.event_id}
         span = trace.get_tracer("inorder").start_as_current_span(
@@ -158,7 +163,7 @@ class Handlers:
     def _remedy(self, call: Call, library: str) -> str:
         if library == "Django":
             return "Use the Worker or Webhooks of inorder.django"
-        if library == "SQLAlchemy" and call.own_loop:
+        if library == "SQLAlchemy" and call.is_on_own_loop():
             return "Use AsyncWorker or receive_async, pass your async_sessionmaker as connect, and write through db"
         return "Write through the handler's db; to get a session there, pass your sessionmaker as connect"
 

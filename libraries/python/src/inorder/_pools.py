@@ -4,6 +4,7 @@ Such a connection works only on the loop that opened it. On another, it is left 
 crashes the process. No event precedes a pool's ping, so the check precedes the pool's method.
 """
 
+import asyncio
 import sys
 from collections.abc import Callable
 from functools import cache, wraps
@@ -54,14 +55,14 @@ def _precede(owner: type, name: str, check: Callable[[Any], None]) -> None:
 
 
 def _check_asyncpg_pool(pool: Any) -> None:
-    if (call := current_call()) and call.own_loop and pool._loop is not call.own_loop:
+    if (call := current_call()) and call.is_on_own_loop() and pool._loop is not asyncio.get_running_loop():
         call.refuse(OTHER_LOOP)
 
 
 def _check_sqlalchemy_pool(pool: Any) -> None:
     if getattr(pool._dialect, "driver", None) != "asyncpg":
         return
-    if not ((call := current_call()) and call.own_loop):
+    if not ((call := current_call()) and call.is_on_own_loop()):
         _is_applications[pool] = True
     elif _is_applications.setdefault(pool, pool.checkedin() + pool.checkedout() > 0):
         call.refuse(OTHER_LOOP)
@@ -69,5 +70,6 @@ def _check_sqlalchemy_pool(pool: Any) -> None:
 
 def _close_connection_of_ending_loop(dbapi_connection: Any, record: Any) -> None:
     """A pool that only handlers have used so far must not keep it."""
-    if (call := current_call()) and call.own_loop and getattr(record.driver_connection, "_loop", None) is call.own_loop:
+    call, loop = current_call(), asyncio._get_running_loop()
+    if call and call.is_on_own_loop() and getattr(record.driver_connection, "_loop", None) is loop:
         record.invalidate()

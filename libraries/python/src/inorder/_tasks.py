@@ -11,7 +11,7 @@ from types import CoroutineType, FrameType, FunctionType, ModuleType
 from typing import Any
 
 from ._calls import Call, current_call
-from ._pools import OTHER_LOOP, protect_pools
+from ._pools import OTHER_LOOP
 
 _TIMEOUT = 5
 _REFERENCES_DEPTH = 8
@@ -42,7 +42,6 @@ def _record_tasks() -> None:
 async def on_own_loop(handler: Awaitable[object], call: Call) -> object:
     """Finishes the tasks that the handler starts, and raises any error of theirs that it has not looked at."""
     _record_tasks()
-    protect_pools()
     call.own_loop = asyncio.get_running_loop()
     try:
         result = await handler
