@@ -289,3 +289,23 @@ def test_single_transaction_works_inside_a_tests_atomic(name, objects):
         with pytest.raises(ValueError):
             worker._handle_once(take, flow="fails")
         assert objects.count() == 1
+
+
+@pytest.mark.parametrize("use", [lambda objects: objects.create(value=1), lambda _: transaction.on_commit(print)])
+def test_async_worker_refuses_writes_and_hooks_on_an_earlier_connection(
+    url, name, append, objects, rows, fails_with, use
+):
+    worker = inorder.AsyncWorker(url, name)
+
+    @worker.on(f"job.{name}.a")
+    async def write(event):
+        await sync_to_async(use)(objects)
+
+    async def main():
+        await objects.acount()
+        async with worker:
+            assert await asyncio.to_thread(fails_with, "inorder.django.Worker")
+
+    append("a")
+    asyncio.run(main())
+    assert rows() == []

@@ -17,7 +17,7 @@ from ._calls import Call, log
 from ._connections import Connections, borrow
 from ._driver import Driver, Native
 from ._events import Event
-from ._frameworks import observe_sqlalchemy
+from ._frameworks import observe_frameworks
 from ._handlers import EVENT, Handlers
 from ._sql import guarded, query, quoted, sqlstate
 from ._watchdog import MARK, PROBE_INTERVAL, Watchdog
@@ -121,7 +121,7 @@ class BaseWorker(Handlers, ABC):
         if self._run.jobs:
             self._run = self._new_run()
         self._is_running, self._must_subscribe, self._subscribed_at, self.outage = True, True, 0.0, None
-        observe_sqlalchemy()
+        observe_frameworks()
         for job in [self._listen, self._watch] + [self._work] * self._settings["concurrency"]:
             self._run.jobs.append((job, self._spawn(job, self._run)))
 

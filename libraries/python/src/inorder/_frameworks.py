@@ -1,14 +1,12 @@
 """Observes what a handler does with SQLAlchemy's and Django's other connections. Other code is left alone."""
 
-import asyncio
 import re
 import sys
-from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager
 from functools import cache
 from typing import Any
 
-from ._calls import Call, current_call
+from ._calls import current_call
+from ._pools import precede
 
 _WRITE = re.compile(
     r"(?:\s|/\*[^*]*\*/|--[^\n]*\n)*(?:WITH\b[^']*?[()]\s*)?(?:INSERT\s+INTO|UPDATE|DELETE\s+FROM|MERGE\s+INTO|TRUNCATE)\s",
@@ -16,55 +14,32 @@ _WRITE = re.compile(
 )
 
 
-def observe_sqlalchemy() -> None:
-    """Call it before other threads start, if possible: SQLAlchemy cannot add a listener while it calls others."""
+def observe_frameworks() -> None:
+    """Covers those that are imported by now. Call it before other threads start: SQLAlchemy may be calling listeners."""
     if "sqlalchemy" in sys.modules:
         _listen_to_sqlalchemy()
+    if "django.db" in sys.modules:
+        _observe_django()
 
 
-@contextmanager
-def observing(call: Call) -> Iterator[None]:
-    """Covers the frameworks that the application has imported by now."""
-    observe_sqlalchemy()
-    with ExitStack() as stack:
-        if "django.db" in sys.modules and sys.modules["django.conf"].settings.configured:
-            from django.db import connections
-            from django.db.backends.signals import connection_created
+@cache
+def _observe_django() -> None:
+    """Django's execute_wrappers would miss the connections that other threads have already opened."""
+    from django.db.backends.base.base import BaseDatabaseWrapper
+    from django.db.backends.utils import CursorWrapper
 
-            connection_created.connect(_observe_django)  # for other threads
-            for connection in {connections["default"], *connections.all(initialized_only=True)}:
-                _observe_django(connection)
-                if not connection.in_atomic_block and not asyncio._get_running_loop():
-                    stack.enter_context(_observing_hooks(connection, call))
-        yield
+    precede(CursorWrapper, "_execute_with_wrappers", _before_django_statement)
+    precede(BaseDatabaseWrapper, "on_commit", _note_django_write)  # Elsewhere, a hook would run in every attempt.
 
 
-@contextmanager
-def _observing_hooks(db: Any, call: Call) -> Iterator[None]:
-    """Outside the event's transaction, a hook of on_commit runs before the event commits, and in every attempt."""
-    on_commit = db.on_commit
+def _before_django_statement(cursor: Any, sql: object, *_: object) -> None:
+    if current_call() and isinstance(sql, str) and _WRITE.match(sql):
+        _note_django_write(cursor.db)
 
-    def observed(*arguments: Any, **options: Any) -> None:
+
+def _note_django_write(db: Any, *_: object) -> None:
+    if call := current_call():
         call.note_write(db.connection, "Django", str(db.settings_dict["NAME"]))
-        on_commit(*arguments, **options)
-
-    db.on_commit = observed
-    try:
-        yield
-    finally:
-        vars(db).pop("on_commit", None)
-
-
-def _observe_django(connection: Any, **_: object) -> None:
-    if _before_django_statement not in connection.execute_wrappers:
-        connection.execute_wrappers.insert(0, _before_django_statement)  # `execute_wrapper` removes the last one.
-
-
-def _before_django_statement(execute: Callable[..., Any], sql: Any, params: Any, many: bool, context: Any) -> Any:
-    if (call := current_call()) and isinstance(sql, str) and _WRITE.match(sql):
-        db = context["connection"]
-        call.note_write(db.connection, "Django", str(db.settings_dict["NAME"]))
-    return execute(sql, params, many, context)
 
 
 @cache

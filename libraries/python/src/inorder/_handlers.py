@@ -17,7 +17,7 @@ from pydantic import TypeAdapter
 from ._calls import W3C, Call, log, running
 from ._driver import Driver
 from ._events import Event, parsed_payload
-from ._frameworks import observing
+from ._frameworks import observe_frameworks
 from ._pools import protect_pools
 from ._tasks import on_own_loop, on_shared_loop
 
@@ -110,6 +110,7 @@ class Handlers:
         connection = (await driver.native()).db if driver else db
         thread = None if driver and driver.is_async else threading.get_ident()
         call = Call(event.traceparent, connection, self._on_other_write, route.is_external, thread)
+        observe_frameworks()
         if thread:
             protect_pools()
         parent = W3C.extract({"traceparent": event.traceparent or ""})
@@ -117,7 +118,7 @@ class Handlers:
         span = trace.get_tracer("inorder").start_as_current_span(
             f"handle {self.subscription}", parent, trace.SpanKind.CONSUMER, attributes
         )
-        with running(call), observing(call), span:
+        with running(call), span:
             typed = replace(event, payload=parsed_payload(route.payload, event.json))
             result = route.handler(typed, db) if route.takes_db else route.handler(typed)
             if driver and driver.is_async:

@@ -31,7 +31,7 @@ def protect_pools() -> None:
 def _protect_asyncpg() -> None:
     from asyncpg import Pool
 
-    _precede(Pool, "acquire", _check_asyncpg_pool)
+    precede(Pool, "acquire", _check_asyncpg_pool)
 
 
 @cache
@@ -39,17 +39,18 @@ def _protect_sqlalchemy() -> None:
     from sqlalchemy import event
     from sqlalchemy.pool import AsyncAdaptedQueuePool, Pool
 
-    _precede(AsyncAdaptedQueuePool, "connect", _check_sqlalchemy_pool)
+    precede(AsyncAdaptedQueuePool, "connect", _check_sqlalchemy_pool)
     event.listen(Pool, "checkin", _close_connection_of_ending_loop)
 
 
-def _precede(owner: type, name: str, check: Callable[[Any], None]) -> None:
+def precede(owner: type, name: str, check: Callable[..., None]) -> None:
+    """Makes a method pass its positional arguments to `check` first."""
     method = getattr(owner, name)
 
     @wraps(method)
-    def checked(pool: Any, *arguments: Any, **options: Any) -> Any:
-        check(pool)
-        return method(pool, *arguments, **options)
+    def checked(*arguments: Any, **options: Any) -> Any:
+        check(*arguments)
+        return method(*arguments, **options)
 
     setattr(owner, name, checked)
 
