@@ -2,6 +2,7 @@ import asyncio
 import contextlib
 import os
 import sys
+import unittest
 
 import django
 import psycopg
@@ -12,7 +13,8 @@ from django.core.exceptions import ImproperlyConfigured, SynchronousOnlyOperatio
 from django.core.management import CommandError, call_command
 from django.db import DatabaseError, connection, connections, models, transaction
 from django.http import HttpResponse
-from django.test import Client, override_settings
+from django.test import Client, TestCase, override_settings
+from django.test.utils import setup_test_environment, teardown_test_environment
 from django.urls import path
 from test_lost_sessions import proxy  # noqa: F401
 from test_webhooks import SECRET, signed
@@ -309,3 +311,26 @@ def test_async_worker_refuses_writes_and_hooks_on_an_earlier_connection(
     append("a")
     asyncio.run(main())
     assert rows() == []
+
+
+def test_appends_fail_in_a_test_case_as_they_would_in_production(name, objects, monkeypatch):
+    class Case(TestCase):
+        def runTest(self):
+            with pytest.raises(DatabaseError, match="savepoint=True"), transaction.atomic():
+                objects.create(value=1)
+                with transaction.atomic(), pytest.raises(inorder.Stale):
+                    inorder.django.append(name, "job.a", expected_seq=9)
+            with pytest.raises(inorder.Stale), transaction.atomic():
+                inorder.django.append(name, "job.a", expected_seq=9)
+            assert (objects.count(), inorder.django.append(name, "job.a")) == (0, 1)
+            monkeypatch.setitem(connection.settings_dict, "ATOMIC_REQUESTS", False)
+            with pytest.raises(RuntimeError, match="transaction.atomic"):
+                inorder.django.append(name, "job.a")
+
+    with contextlib.ExitStack() as stack:
+        setup_test_environment()
+        stack.callback(teardown_test_environment)
+        stack.enter_context(override_settings(INSTALLED_APPS=["inorder.django", "inorder.django.testing"]))
+        connection.close()  # as the runner does for the test database
+        result = unittest.TestSuite([Case()]).run(unittest.TestResult())
+    assert (result.testsRun, result.errors, result.failures) == (1, [], [])

@@ -253,6 +253,11 @@ class Django(Driver):
         with self.db.wrap_database_errors:
             return await (await self.native()).query_in_savepoint(sql, values)
 
+    async def lacks_transaction(self) -> bool:
+        # With ATOMIC_REQUESTS, a test may call a function that relies on the request's transaction.
+        is_hidden = is_in_test_case_only(self.db) and not self.db.settings_dict["ATOMIC_REQUESTS"]
+        return is_hidden or await self.is_autocommit()
+
     def transaction(self) -> AbstractAsyncContextManager[Any]:
         from django.db import transaction
 
@@ -264,6 +269,11 @@ class Django(Driver):
         self.db.ensure_connection()
         self.db.validate_no_broken_transaction()
         return native_for(self.db.connection)
+
+
+def is_in_test_case_only(db: Any) -> bool:
+    """Returns whether Django's connection is in a transaction that would not exist outside a `TestCase`."""
+    return bool(db.atomic_blocks) and all(block._from_testcase for block in db.atomic_blocks)
 
 
 _ADAPTERS: list[tuple[str, str, type[Driver]]] = [

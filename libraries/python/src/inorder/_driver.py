@@ -42,6 +42,10 @@ class Driver(ABC):
         """Returns whether a statement would commit on its own."""
         return await (await self.native()).is_autocommit()
 
+    async def lacks_transaction(self) -> bool:
+        """Returns the same, but does not count a transaction that only a test runner has begun."""
+        return await self.is_autocommit()
+
     def reading(self) -> AbstractAsyncContextManager[Any]:
         """Surrounds a read, which must not change what the caller's next transaction block means."""
         return nullcontext()

@@ -60,7 +60,7 @@ async def append_async(
 async def _append(
     driver: Driver, event: tuple[Id, str, object], options: Options, *, outbox: str, savepoint: bool
 ) -> int:
-    if await driver.is_autocommit():
+    if await driver.lacks_transaction():
         raise RuntimeError(_AUTOCOMMIT)
     async with driver.exclusive():
         try:

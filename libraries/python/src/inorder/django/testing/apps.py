@@ -1,9 +1,15 @@
 import sys
+from functools import cache
+from typing import Any
 
 from django.apps import AppConfig
 from django.db import connections
+from django.db.backends.base.base import BaseDatabaseWrapper
+from django.db.backends.signals import connection_created
 from django.db.models.signals import post_migrate, pre_migrate
 
+from ..._adapters import is_in_test_case_only
+from ..._pools import precede
 from ...testing import set_up_script
 from .._settings import setting
 from . import tester
@@ -16,6 +22,7 @@ class InorderTestingConfig(AppConfig):
     def ready(self) -> None:
         pre_migrate.connect(_prepare, sender=self)
         post_migrate.connect(_reset, sender=self)
+        connection_created.connect(_on_connect)  # The processes of --parallel do not migrate.
 
 
 def _is_under_test(alias: str) -> bool:
@@ -36,3 +43,22 @@ def _reset(using: str, **_: object) -> None:
     """Django also sends the signal when it has emptied the tables after a `TransactionTestCase`."""
     if _is_under_test(using):
         tester.reset()
+
+
+def _on_connect(connection: Any, **_: object) -> None:
+    if _is_under_test(connection.alias):
+        _check_commits()
+
+
+@cache
+def _check_commits() -> None:
+    precede(BaseDatabaseWrapper, "savepoint_commit", _fail_after_refusal)
+
+
+def _fail_after_refusal(db: Any, *_: object) -> None:
+    """In a `TestCase`, the outermost `atomic` is a savepoint. Its release must fail where the commit would."""
+    if db.vendor == "postgresql" and is_in_test_case_only(db):
+        with db.wrap_database_errors, db.connection.cursor() as cursor:  # assertNumQueries does not count these.
+            cursor.execute("SELECT name FROM pg_cursors WHERE starts_with(name, 'inorder_refused_')")
+            for [name] in cursor.fetchall():
+                cursor.execute(f"FETCH {name}")
