@@ -5,8 +5,10 @@ import contextlib
 import socket
 import threading
 import time
+from types import SimpleNamespace
 
 import psycopg
+import psycopg2
 import pytest
 import sqlalchemy
 from sqlalchemy.ext.asyncio import create_async_engine
@@ -154,6 +156,21 @@ def test_slow_statement_and_slow_handler_are_left_alone(proxy, name, append, row
         for _ in db.cursor().stream("SELECT generate_series(1, 2)"):
             time.sleep(2)
         db.execute(f"INSERT INTO {name} VALUES ({event.attempt})")
+
+    append("a")
+    with worker:
+        assert eventually(rows) == [1]
+    assert caplog.text == ""
+
+
+def test_slow_reader_of_a_copy_is_left_alone(proxy, name, append, rows, eventually, caplog):
+    worker = inorder.Worker(proxy.url, name, connect=lambda: contextlib.closing(psycopg2.connect(proxy.url)))
+
+    @worker.on(f"job.{name}.a")
+    def handle(event, db):
+        file = SimpleNamespace(write=lambda _: time.sleep(4 if event.attempt == 1 else 0))
+        db.cursor().copy_expert("COPY (SELECT 1) TO STDOUT", file)
+        db.cursor().execute(f"INSERT INTO {name} VALUES ({event.attempt})")
 
     append("a")
     with worker:
