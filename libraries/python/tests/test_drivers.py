@@ -184,3 +184,28 @@ def test_append_and_read_work_in_the_callers_pipeline(url, db, name):
     asyncio.run(main())
     with db.pipeline(), db.transaction():
         assert (inorder.append(db, name, f"job.{name}.b"), inorder.read_flow(db, name, "job").seq) == (2, 2)
+
+
+@pytest.mark.parametrize("end", ["commit", "rollback", "raise", "nothing"])
+def test_session_that_is_closed_with_an_uncommitted_append_warns_once(url, name, warnings, end):
+    for _ in range(2):
+        with contextlib.suppress(ZeroDivisionError), orm.Session(engine(url, "psycopg")) as session:
+            session.commit()
+            inorder.append(session, name, f"job.{name}")
+            {"commit": session.commit, "rollback": session.rollback, "raise": lambda: 1 / 0, "nothing": int}[end]()
+
+    assert ["Append before the commit" in each for each in warnings()] == ([True] if end == "nothing" else [])
+
+
+def test_async_session_that_is_closed_with_an_uncommitted_append_warns(url, name, warnings):
+    async def run():
+        async with alchemy.AsyncSession(engine(url, "asyncpg", alchemy.create_async_engine)) as session:
+            await inorder.append_async(session, name, f"job.{name}")
+
+    asyncio.run(run())
+    assert "closed without a commit" in warnings()[0]
+
+
+def test_session_on_sqlite_is_refused():
+    with orm.Session(sqlalchemy.create_engine("sqlite://")) as session, pytest.raises(TypeError, match="is sqlite"):
+        inorder.append(session, "A", "job.a")

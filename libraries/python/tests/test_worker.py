@@ -15,7 +15,7 @@ import pytest
 import sqlalchemy
 from opentelemetry import trace
 from opentelemetry.sdk.trace import TracerProvider
-from sqlalchemy.orm import Session, scoped_session, sessionmaker
+from sqlalchemy.orm import DeclarativeBase, Mapped, Session, mapped_column, scoped_session, sessionmaker
 
 import inorder
 from inorder import Event
@@ -275,6 +275,38 @@ def test_write_in_another_session_gets_one_warning(url, append, name, rows, even
         eventually(lambda: rows() == [1, 2])
     [warning] = warnings()
     assert "SQLAlchemy on another connection" in warning and "handler's db" in warning
+
+
+@pytest.mark.parametrize("is_own", [False, True])
+def test_object_that_is_added_to_another_session_and_never_flushed_gets_a_warning(
+    url, append, name, rows, eventually, warnings, is_own
+):
+    class Base(DeclarativeBase):
+        pass
+
+    class Row(Base):
+        __tablename__ = name
+        value: Mapped[int] = mapped_column(primary_key=True)
+
+    sessions = sessionmaker(sqlalchemy.create_engine(url.replace(":", "+psycopg:", 1)))
+    worker = inorder.Worker(url, name, connect=sessions)
+
+    @worker.on(f"job.{name}.a")
+    def handle(event, db):
+        db.add(Row(value=1))
+        (db if is_own else sessions()).add(Row(value=2))
+
+    append("a")
+    with worker:
+        assert eventually(rows) == ([1, 2] if is_own else [1])
+    assert ["lost if nothing commits it" in each for each in warnings()] == ([] if is_own else [True])
+
+
+def test_mistakes_with_a_worker_are_named(url, name, worker):
+    with pytest.raises(TypeError, match="such as a sessionmaker"):
+        inorder.Worker(url, name, connect=Session())
+    with pytest.raises(ValueError, match="with worker:"):
+        asyncio.run(asyncio.to_thread(worker.run))
 
 
 def test_append_on_another_connection_gets_a_warning(worker, append, name, eventually, warnings):

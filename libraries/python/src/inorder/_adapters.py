@@ -212,7 +212,10 @@ class SqlAlchemy(Driver):
         self.is_async = hasattr(self.db, "run_sync")
 
     async def _connection(self) -> Any:
-        return await done(self.db.connection()) if hasattr(self.db, "flush") else self.db
+        connection = await done(self.db.connection()) if hasattr(self.db, "flush") else self.db
+        if connection.dialect.name != "postgresql":
+            raise TypeError(f"Inorder needs PostgreSQL, but the database is {connection.dialect.name}; use a Producer")
+        return connection
 
     async def query(self, sql: str, values: Values) -> list[Any]:
         from sqlalchemy import text

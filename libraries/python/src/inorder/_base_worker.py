@@ -80,6 +80,8 @@ class BaseWorker(Handlers, ABC):
         super().__init__(subscription)
         if unknown := settings.keys() - _DEFAULTS.keys():
             raise TypeError(f"A worker has no setting {unknown.pop()}, only connect and {[*_DEFAULTS]}")
+        if connect is not None and not callable(connect):
+            raise TypeError(f"connect must be a function, such as a sessionmaker, and not {type(connect)}")
         self._settings = given = _DEFAULTS | settings
         concurrency, batch_size, poll_interval = given["concurrency"], given["batch_size"], given["poll_interval"]
         if not (1 <= concurrency <= 256 and 1 <= batch_size <= 1000 and 0 < poll_interval <= 3600):

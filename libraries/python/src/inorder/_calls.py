@@ -20,6 +20,7 @@ class Call:
     """One call of a handler."""
 
     traceparent: str | None
+    db: Any
     connection: Any
     on_other_write: Callable[["Call", str, str], None]  # It gets the library, and the database's name.
     is_external: bool

@@ -1,23 +1,32 @@
-"""Observes what a handler does with SQLAlchemy's and Django's other connections. Other code is left alone."""
+"""Observes a handler's writes on other connections of SQLAlchemy and Django, and sessions that drop an event."""
 
 import re
 import sys
-from functools import cache
+from functools import cache, lru_cache
 from typing import Any
+from weakref import WeakKeyDictionary
 
-from ._calls import current_call
+from ._calls import current_call, log
 from ._pools import precede
 
 _WRITE = re.compile(
     r"(?:\s|/\*[^*]*\*/|--[^\n]*\n)*(?:WITH\b[^']*?[()]\s*)?(?:INSERT\s+INTO|UPDATE|DELETE\s+FROM|MERGE\s+INTO|TRUNCATE)\s",
     re.IGNORECASE,
 )
+_DROPPED = (
+    "The event %s was rolled back, because its session was closed without a commit. Append before the commit that"
+    " saves your rows, and not after it or in a background task. Call rollback() if you do not want the event"
+)
+
+_appended: WeakKeyDictionary[Any, str] = WeakKeyDictionary()  # the latest kind in a session's transaction
 
 
 def observe_frameworks() -> None:
     """Covers those that are imported by now. Call it before other threads start: SQLAlchemy may be calling listeners."""
     if "sqlalchemy" in sys.modules:
         _listen_to_sqlalchemy()
+    if "sqlalchemy.orm" in sys.modules:
+        _listen_to_sessions()
     if "django.db" in sys.modules:
         _observe_django()
 
@@ -53,3 +62,53 @@ def _listen_to_sqlalchemy() -> None:
 def _before_sqlalchemy_statement(connection: Any, cursor: Any, sql: str, *_: object) -> None:
     if (call := current_call()) and _WRITE.match(sql):
         call.note_write(connection.connection.driver_connection, "SQLAlchemy", str(connection.engine.url.database))
+
+
+@cache
+def _listen_to_sessions() -> None:
+    from sqlalchemy import event
+    from sqlalchemy.orm import Session
+
+    event.listen(Session, "transient_to_pending", _on_added)
+
+
+def _on_added(session: Any, instance: object) -> None:
+    """An object that is added to another session and never flushed would be lost without a statement."""
+    if (call := current_call()) and session is not sync_session(call.db):
+        from sqlalchemy.exc import UnboundExecutionError
+
+        try:
+            bind = session.get_bind(type(instance))
+        except UnboundExecutionError:
+            return
+        if bind is bind.engine:  # A session on a connection may be in the event's transaction.
+            call.note_write(None, "SQLAlchemy", str(bind.url.database))
+
+
+def sync_session(db: Any) -> Any:
+    return getattr(db, "sync_session", db)
+
+
+def note_append(db: Any, kind: str) -> None:
+    """Closing a session rolls back without a word, and a session begins its next transaction by itself."""
+    if hasattr(session := sync_session(db), "flush"):
+        _observe_closing()
+        _appended[session.get_transaction()] = kind
+
+
+@cache
+def _observe_closing() -> None:
+    from sqlalchemy.orm import Session
+
+    precede(Session, "close", _before_closing)
+
+
+def _before_closing(session: Any) -> None:
+    transaction = session.get_transaction()
+    if transaction and transaction in _appended and transaction.is_active and not sys.exc_info()[0]:
+        _warn_dropped(_appended[transaction])
+
+
+@lru_cache(maxsize=1000)
+def _warn_dropped(kind: str) -> None:
+    log.warning(_DROPPED, kind)

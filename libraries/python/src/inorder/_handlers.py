@@ -26,8 +26,8 @@ EVENT: TypeAdapter[Event[Any]] = TypeAdapter(Event[Any])
 _UNFINISHED = (Awaitable, Future, Generator, AsyncGenerator)
 _WARNINGS_LIMIT = 1000
 _OTHER_WRITE = (
-    "a handler writes through {} on another connection than the event's, so a retry or a crash repeats the write. {}."
-    " If it is to another database, make it idempotent and pass external=True"
+    "a handler writes through {} on another connection than the event's, so a retry or a crash repeats the write,"
+    " and it is lost if nothing commits it. {}. If it is to another database, make it idempotent and pass external=True"
 )
 _NEW_VERSION = (
     "the handler of {} names no version, and gets version {} of the payload. Pass schema= to on() to say which"
@@ -109,7 +109,9 @@ class Handlers:
         route = self._route(event)
         connection = (await driver.native()).db if driver else db
         thread = None if driver and driver.is_async else threading.get_ident()
-        call = Call(event.traceparent, connection, self._on_other_write, route.is_external, thread)
+        call = Call(
+            event.traceparent, driver.db if driver else db, connection, self._on_other_write, route.is_external, thread
+        )
         observe_frameworks()
         if thread:
             protect_pools()

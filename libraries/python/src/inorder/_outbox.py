@@ -12,6 +12,7 @@ from ._definitions import check_payload
 from ._driver import Driver
 from ._errors import InorderError
 from ._events import Flow, Id, Options, RecordedEvent, checked_id, payload_json
+from ._frameworks import note_append
 from ._sql import forbid_commit, query, query_in_savepoint, quoted, sqlstate
 
 _APPEND = """SELECT {}.append(:flow_id, :kind, CAST(:payload AS text), :event_id,
@@ -19,8 +20,9 @@ _APPEND = """SELECT {}.append(:flow_id, :kind, CAST(:payload AS text), :event_id
 _READ_FLOW = "SELECT to_json(flow)::text FROM {}.read_flow(:flow_id, :value) AS flow"
 _READ_EVENTS = "SELECT to_json(event)::text FROM {}.read_events(:flow_id, CAST(:value AS bigint)) AS event"
 _AUTOCOMMIT = (
-    "With autocommit, the event would commit without your changes; begin a transaction first, such as"
-    " db.transaction(), or transaction.atomic() in Django"
+    "With autocommit, the event would commit without your changes; begin a transaction for both, such as"
+    " db.transaction(), or transaction.atomic() in Django. For a signal's receiver, that block must surround save(),"
+    " and on_commit is too late"
 )
 
 
@@ -71,6 +73,7 @@ async def _append(
             if not savepoint and (isinstance(error, InorderError) or sqlstate(error)):
                 await forbid_commit(driver)
             raise
+    note_append(driver.db, values["kind"])
     if call := current_call():
         call.has_appended = True
         call.note_write((await driver.native()).db, "append", "")

@@ -14,7 +14,10 @@ _NO_COMMIT = "DECLARE {} CURSOR WITH HOLD FOR SELECT concat('{}')::integer"
 _ONLY_INORDER = "Only Inorder may commit. Return from the handler instead, and turn autocommit off"
 _REFUSED = "An append failed, so this transaction cannot commit. To carry on after a refusal, pass savepoint=True"
 ENDED = "The handler caught an SQL error or ended the transaction; use a savepoint"
-_START = "Start a current Inorder node once on this database, or name the schema that it uses"
+_START = (
+    "Start a current Inorder node once on this database, or name the schema that it uses. In tests, let the test kit"
+    " prepare the database: see docs/develop/testing-packages.md"
+)
 _REMEDIES = {"3F000": _START, "42883": _START, "42501": "Give the role the grants in docs/develop/packages.md"}
 _ABORTED, _NO_CURSOR = "25P02", "34000"
 

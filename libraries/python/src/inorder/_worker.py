@@ -87,6 +87,8 @@ class Worker(ThreadWorker):
 
 def run_all(workers: Sequence[ThreadWorker]) -> None:
     """Runs the workers until SIGTERM, SIGINT or the `stop` of one of them."""
+    if threading.current_thread() is not threading.main_thread():
+        raise ValueError("run() handles signals, so it needs the main thread. Use `with worker:` elsewhere")
     previous = signal.signal(signal.SIGTERM, signal.default_int_handler)
     try:
         with ExitStack() as running:
