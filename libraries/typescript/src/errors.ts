@@ -41,7 +41,8 @@ export const REFUSALS: Record<string, typeof Refused> = {
 export const RULE = 'Only Inorder may end this transaction. Return to commit, or throw to roll back';
 export const ENDED = `The transaction has ended. ${RULE}, and await every query`;
 
-const START = 'Start a current Inorder node once on this database, or name the schema that it uses';
+const START = 'Start a current Inorder node once on this database, or name the schema that it uses. '
+  + 'In tests, let a Tester of inorder/testing prepare the database';
 const REMEDIES: Record<string, string> = {
   '3F000': START, 42883: START, 42501: 'Give the role the grants in docs/develop/packages.md',
 };

@@ -7,7 +7,10 @@ import { InvalidRequest } from './errors.js';
 export function encode(payload: object): string {
   let marker: string | undefined;
   const json = JSON.stringify(payload, (key, value: unknown) => {
-    const isLost = [types.isPromise, types.isMap, types.isSet].some(is => is(value))
+    if (['then', 'toOperationNode'].some(method => typeof Object(value)[method] === 'function')) {
+      throw new InvalidRequest(`the payload has a promise or a query at "${key}", which JSON cannot hold; await its result`);
+    }
+    const isLost = [types.isMap, types.isSet].some(is => is(value))
       || (typeof value === 'number' && !Number.isFinite(value));
     if (isLost) throw new InvalidRequest(`the payload has ${String(value)} at "${key}", which JSON cannot hold`);
     return typeof value === 'bigint' ? `${marker ??= randomUUID()}${value}` : value;

@@ -1,6 +1,7 @@
 // Tests appends and handlers on a PostgreSQL database of their own, without a node.
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { inspect } from 'node:util';
 import { Client, type ClientConfig } from 'pg';
 import { InorderError, translated } from './errors.js';
 import { checkedEvent, checkedId, received, type Event, type ReadOptions } from './events.js';
@@ -88,7 +89,11 @@ export class Tester {
       before = handled.length;
       for (const worker of workers as Worker[]) {
         const take = "SELECT * FROM inorder_test.take($1::text, string_to_array($2::text, ' '))";
-        handled.push(...await worker.handleOnce(take, [worker.subscription, [...worker['routes'].keys()].join(' ')]));
+        const values = [worker.subscription, [...worker['routes'].keys()].join(' ')];
+        handled.push(...await worker.handleOnce(take, values).catch((cause: unknown) => {
+          if (!inspect(cause).includes('"inorder_test" does not exist')) throw cause;
+          throw new InorderError(`The worker ${worker.subscription} uses another database than the tester`, { cause });
+        }));
       }
       if (handled.length > HANDLED_LIMIT) {
         throw new Error(`More than ${HANDLED_LIMIT} events were handled; does ${handled.at(-1)?.kind} cause itself?`);

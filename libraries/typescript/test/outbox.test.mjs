@@ -41,7 +41,7 @@ test('a refusal has its own type', async t => {
 });
 
 test('a payload that JSON would change is refused', async t => {
-  for (const payload of [Promise.resolve({}), { a: new Map() }, { a: [NaN] }, '{"a":"\ud800"}']) {
+  for (const payload of [Promise.resolve({}), { a: { then() {} } }, { a: { toOperationNode() {} } }, { a: new Map() }, { a: [NaN] }, '{"a":"\ud800"}']) {
     await assert.rejects(transaction(pool, db => append(db, newName(t), 'job.a', payload)), InvalidRequest);
   }
 });

@@ -31,7 +31,7 @@ $node$;
 
 FOREACH place IN ARRAY ARRAY['@outbox@', '@inbox@'] LOOP
   EXECUTE format($$CREATE OR REPLACE FUNCTION %1$s.refuse_service() RETURNS trigger LANGUAGE plpgsql AS $body$ BEGIN
-      RAISE 'this database was prepared for tests by inorder schema --test, and they may delete its events. Give the service another database';
+      RAISE 'this database was prepared for tests by inorder schema --test, and they may delete its events. Give the service another database, or drop the schemas inorder_test, @outbox@, @inbox@ and those of its upstreams';
     END $body$;
     CREATE TRIGGER only_for_tests BEFORE UPDATE ON %1$s.identity EXECUTE FUNCTION %1$s.refuse_service()$$, place);
   EXECUTE format($$SELECT concat('inorder-test ', xmin) FROM %s.identity$$, place) INTO mark;
