@@ -197,6 +197,35 @@ def test_session_that_is_closed_with_an_uncommitted_append_warns_once(url, name,
     assert ["Append before the commit" in each for each in warnings()] == ([True] if end == "nothing" else [])
 
 
+def test_connection_that_is_closed_with_an_uncommitted_append_warns(url, name, warnings):
+    with engine(url, "psycopg").connect() as connection:
+        inorder.append(connection, name, f"job.{name}")
+
+    assert "closed without a commit" in warnings()[0]
+
+
+def test_session_that_is_closed_on_purpose_gets_no_warning(url, name, rows, warnings):
+    class Base(orm.DeclarativeBase):
+        pass
+
+    class Row(Base):
+        __tablename__ = name
+        value: orm.Mapped[int] = orm.mapped_column(primary_key=True)
+
+    with engine(url, "psycopg").begin() as connection, orm.Session(connection) as joined:
+        inorder.append(joined, name, f"job.{name}")
+    with orm.Session(engine(url, "psycopg")) as session:
+        savepoint = session.begin_nested()
+        inorder.append(session, name, f"job.{name}")
+        savepoint.rollback()
+    with orm.Session(engine(url, "psycopg")) as session:
+        session.add(row := Row(value=1))
+        session.flush()
+        inorder.append(session, name, f"job.{name}", {"value": row.value})
+
+    assert (rows(), warnings()) == ([], [])
+
+
 def test_async_session_that_is_closed_with_an_uncommitted_append_warns(url, name, warnings):
     async def run():
         async with alchemy.AsyncSession(engine(url, "asyncpg", alchemy.create_async_engine)) as session:

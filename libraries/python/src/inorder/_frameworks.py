@@ -3,6 +3,7 @@
 import re
 import sys
 from functools import cache, lru_cache
+from itertools import product
 from typing import Any
 from weakref import WeakKeyDictionary
 
@@ -14,11 +15,11 @@ _WRITE = re.compile(
     re.IGNORECASE,
 )
 _DROPPED = (
-    "The event %s was rolled back, because its session was closed without a commit. Append before the commit that"
-    " saves your rows, and not after it or in a background task. Call rollback() if you do not want the event"
+    "The event %s was rolled back, because its session or connection was closed without a commit. Append before the"
+    " commit that saves your rows, and not after it or in a background task. Call rollback() if you do not want the event"
 )
 
-_appended: WeakKeyDictionary[Any, str] = WeakKeyDictionary()  # the latest kind in a session's transaction
+_appended: WeakKeyDictionary[Any, str] = WeakKeyDictionary()  # the latest kind in a transaction of SQLAlchemy
 
 
 def observe_frameworks() -> None:
@@ -90,23 +91,31 @@ def sync_session(db: Any) -> Any:
 
 
 def note_append(db: Any, kind: str) -> None:
-    """Closing a session rolls back without a word, and a session begins its next transaction by itself."""
-    if hasattr(session := sync_session(db), "flush"):
+    """A session or connection of SQLAlchemy begins its next transaction by itself, and closing it rolls that back."""
+    db = getattr(db, "sync_connection", sync_session(db))
+    # A savepoint may be rolled back on purpose, and a session on a connection leaves the commit to that.
+    is_own = hasattr(db, "in_nested_transaction") and not hasattr(getattr(db, "bind", None), "in_transaction")
+    if is_own and not db.in_nested_transaction():
         _observe_closing()
-        _appended[session.get_transaction()] = kind
+        _appended[db.get_transaction()] = kind
 
 
 @cache
 def _observe_closing() -> None:
+    from sqlalchemy.engine import Connection
     from sqlalchemy.orm import Session
 
-    precede(Session, "close", _before_closing)
+    for owner in (Connection, Session):
+        precede(owner, "close", _before_closing)
 
 
-def _before_closing(session: Any) -> None:
-    transaction = session.get_transaction()
+def _before_closing(db: Any) -> None:
+    transaction = db.get_transaction()
     if transaction and transaction in _appended and transaction.is_active and not sys.exc_info()[0]:
-        _warn_dropped(_appended[transaction])
+        # An event that is dropped together with its objects, as before an error response, is not missing.
+        changes = product((db, transaction), ("new", "dirty", "deleted", "_new", "_dirty", "_deleted"))
+        if not any(getattr(owner, name, None) for owner, name in changes):
+            _warn_dropped(_appended[transaction])
 
 
 @lru_cache(maxsize=1000)
