@@ -29,7 +29,7 @@ const WRITE = /^\s*(\/\*.*?\*\/\s*)?(insert|update|delete|merge|truncate|declare
 
 const context = new AsyncLocalStorage<{ lease: Lease; handler?: Lease['handler'] }>();
 /** Each client that is in a lease has a function that is called before its queries. */
-const leasedClients = new WeakMap<Client, (query: Query) => void>();
+const leasedClients = new WeakMap<Client, { lease: Lease; check: (query: Query) => void }>();
 const watchedCopies = new WeakSet<object>();
 
 /** An ORM may have loaded a copy of pg of its own. */
@@ -79,11 +79,12 @@ function watchPg({ Client, Pool }: typeof pg): void {
     const isAttributable = !('release' in client && rest.some(value => typeof value === 'function'));
     if (isAttributable && lease && !handler && !lease.connection && !lease.hasEnded && BEGIN.test(textOf(query))) {
       lease.connection = adopted(client as PoolClient, lease);
-    } else if (leasedClients.has(client)) {
-      leasedClients.get(client)?.(query);
-    } else if (isAttributable) {
-      reporterOf(textOf(query))?.();
+      return;
     }
+    const leased = leasedClients.get(client);
+    leased?.check(query);
+    // A busy pool lends a client again before its last lease has seen the transaction's end.
+    if (isAttributable && leased?.lease !== lease) reporterOf(textOf(query))?.();
   });
 }
 
@@ -104,12 +105,12 @@ function adopted(client: PoolClient, lease: Lease): Connection {
   };
   client.on('error', broken);
   connection.on('errorMessage', failed);
-  leasedClients.set(client, check);
+  leasedClients.set(client, { lease, check });
   return {
     isWaiting: () => !Reflect.get(client, 'readyForQuery'),
     release(error) {
       connection.off('errorMessage', failed);
-      if (leasedClients.get(client) === check) leasedClients.delete(client);
+      if (leasedClients.get(client)?.check === check) leasedClients.delete(client);
       if (error) connection.stream.destroy(error);
       if (!error && !isBroken) return void client.off('error', broken);
       // Drizzle keeps a client whose BEGIN has failed. Others release it themselves, and a second release throws.

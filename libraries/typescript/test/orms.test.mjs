@@ -382,3 +382,23 @@ test("transaction warns inside an ORM's transaction", async t => {
   await assert.rejects(transaction(orm.root, ignore), /straight to append/);
   await orm.close();
 });
+
+test('a write is reported on a connection that another worker has just given back', async t => {
+  const [first, second, orm] = [setUp(t), setUp(t), await open('sequelize', DATABASE_URL)];
+  const gates = [];
+  const gate = () => new Promise(resolve => gates.push(resolve));
+  // These and the two workers use up the pool's five connections.
+  const holders = [1, 2, 3].map(() => orm.transaction(gate));
+  await eventually(() => gates.length === 3);
+  await Promise.all([first.add(), second.add()]);
+  const workers = [first.start(orm.orm, gate)];
+  await eventually(() => gates.length === 4);
+
+  workers.push(second.start(orm.orm, () => Promise.all([orm.insert(orm.root, second.row('stray')), gates.pop()()])));
+  await eventually(async () => (await second.rows()).length === 1);
+
+  gates.forEach(open => open());
+  await Promise.all([...holders, ...workers.map(worker => worker.close())]);
+  await orm.close();
+  assert.match(second.logged.join(), /wrote on another connection/);
+});
