@@ -89,9 +89,14 @@ final class OtherConnections implements AutoCloseable {
   }
 
   private static List<Connection> connectionOf(Object resource) {
-    return resource instanceof ConnectionHolder holder && holder.getConnectionHandle() != null
-        ? List.of(DataSourceUtils.getTargetConnection(holder.getConnection()))
-        : List.of();
+    try {
+      return resource instanceof ConnectionHolder holder && holder.getConnectionHandle() != null
+          ? List.of(DataSourceUtils.getTargetConnection(holder.getConnection()))
+          : List.of();
+    } catch (RuntimeException unavailable) {
+      // A lazy proxy connects here if the handler's own attempt failed.
+      return List.of();
+    }
   }
 
   private static final class Listener implements TransactionExecutionListener {

@@ -170,14 +170,20 @@ final class Subscription implements Handler {
       return;
     }
     try (var others = OtherConnections.watch()) {
-      method.call(event);
-      others
-          .finding()
-          .filter(finding -> warned.add(method))
-          .ifPresent(finding ->
-              LOG.warn(
-                  "@InorderHandler method %s of subscription %s %s. What it writes there is repeated whenever the event is retried. Write in the handler's own transaction, with the primary DataSource and the default propagation. If it only reads there, use @Transactional(readOnly = true); if the effect is meant to be outside, make it idempotent and set external = true"
-                      .formatted(method, name, finding)));
+      try {
+        method.call(event);
+      } finally {
+        // A call that throws is the one whose write is repeated.
+        others.finding().ifPresent(finding -> warnOnce(method, finding));
+      }
+    }
+  }
+
+  private void warnOnce(HandlerMethod method, String finding) {
+    if (warned.add(method)) {
+      LOG.warn(
+          "@InorderHandler method %s of subscription %s %s. What it writes there is repeated whenever the event is retried. Write in the handler's own transaction, with the primary DataSource and the default propagation. If it only reads there, use @Transactional(readOnly = true); if the effect is meant to be outside, make it idempotent and set external = true"
+              .formatted(method, name, finding));
     }
   }
 

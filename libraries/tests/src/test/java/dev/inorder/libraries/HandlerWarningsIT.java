@@ -1,6 +1,7 @@
 package dev.inorder.libraries;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NESTED;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NOT_SUPPORTED;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRED;
@@ -14,9 +15,12 @@ import dev.inorder.client.NewEvent;
 import dev.inorder.client.Outbox;
 import dev.inorder.client.ReceivedEvent;
 import dev.inorder.spring.InorderHandler;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,9 +32,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -112,6 +120,73 @@ class HandlerWarningsIT extends WorkerFixture {
     queue("A");
     assertThat(warnings(manager, new External(fresh))).isEmpty();
     assertThat(effects()).hasSize(3 * 4 + 1);
+  }
+
+  @Test
+  void handlerThatCopesWithoutASecondDatabaseSucceeds() throws SQLException {
+    var closed = new HikariDataSource();
+    closed.close();
+    var lazy = new LazyConnectionDataSourceProxy(closed);
+    lazy.setDefaultAutoCommit(true);
+    lazy.setDefaultTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+    Runnable fallsBack = () -> assertThatThrownBy(insert(lazy)::run).hasMessageContaining("closed");
+    queue("A");
+    assertThat(warnings(new JdbcTransactionManager(Stack.POOL), new Ordinary(fallsBack))).isEmpty();
+  }
+
+  /** The manual's right and wrong form. */
+  static class Stock {
+    private final JdbcTemplate jdbc = new JdbcTemplate(Stack.POOL);
+
+    @Transactional
+    public void right(String table) {
+      jdbc.update("INSERT INTO %s (event) VALUES ('right')".formatted(table));
+    }
+
+    @Transactional(propagation = Propagation.REQUIRES_NEW)
+    public void wrong(String table) {
+      jdbc.update("INSERT INTO %s (event) VALUES ('wrong')".formatted(table));
+    }
+  }
+
+  @EnableTransactionManagement
+  static class Annotations {}
+
+  @ParameterizedTest
+  @EnumSource(names = {"SPRING_JDBC", "SPRING_JPA"})
+  void writeOfAnAttemptThatFailsIsReportedToo(Adapter adapter) throws SQLException {
+    queue("A");
+    List<Integer> warningsBefore = new CopyOnWriteArrayList<>();
+    try (var context = Adapter.context(adapter.manager(Stack.POOL), name)) {
+      context.register(Annotations.class, Stock.class);
+      Runnable failsOnce =
+          () -> {
+            context.getBean(Stock.class).right(name);
+            context.getBean(Stock.class).wrong(name);
+            warningsBefore.add(log.list.size());
+            assertThat(warningsBefore).hasSizeGreaterThan(1);
+          };
+      context.registerBean(Ordinary.class, () -> new Ordinary(failsOnce));
+      context.refresh();
+      Stack.awaitLag(name, 0);
+    }
+    assertThat(warningsBefore).containsExactly(0, 1);
+    assertThat(effects()).containsExactly("wrong", "right", "wrong");
+    assertThat(log.list).singleElement().asString().contains("Stock.wrong", "REQUIRES_NEW");
+  }
+
+  @Test
+  void plainHandlerRepeatsOnlyItsWriteOnAnotherConnection() throws SQLException {
+    queue("A");
+    var isFirst = new AtomicBoolean(true);
+    start(
+        worker((connection, event) -> {
+          write(connection, event);
+          insert(Stack.POOL).run();
+          assertThat(isFirst.getAndSet(false)).isFalse();
+        }));
+    Stack.awaitLag(name, 0);
+    assertThat(effects()).containsExactly("", "A1", "");
   }
 
   static class Unversioned {
