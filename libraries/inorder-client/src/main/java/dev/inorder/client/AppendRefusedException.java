@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event was not appended. Roll the transaction back: after a refusal by the database it cannot
- * commit, and after one by this library it would commit without the event.
+ * An event was not appended. The transaction cannot commit, unless you roll back to a savepoint
+ * from before the append.
  */
 public final class AppendRefusedException extends SQLException {
   /** Why an event was refused. Each reason has its own SQLSTATE. */

@@ -91,7 +91,7 @@ final class BatchGuard {
   /**
    * Throws if the handler has carried on after a refused call, as jOOQ's loader does without its
    * remaining rows, or after the end of the transaction, because nothing guards the next one. It
-   * asks the database only if the driver has seen a sign of that.
+   * asks the database only if the driver has seen a sign of that, or would not see one.
    */
   void requireOpen() throws SQLException {
     if (refusal != null) {
@@ -102,7 +102,7 @@ final class BatchGuard {
       // Otherwise the rollback would throw, and the pool might keep the connection in this mode.
       driver.setAutoCommit(false);
       run(PROBE);
-    } else if (isReported && !isMarked()) {
+    } else if (!isReported || !isMarked()) {
       run(PROBE);
     }
   }

@@ -7,6 +7,7 @@ import dev.inorder.types.FlowType;
 import dev.inorder.types.InvalidFlowType;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.util.ArrayList;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Payloads are validated against the flow type's stored JSON Schema. An instance caches the
  * definitions and is thread-safe, so share one. An append is one round trip, plus one when its
  * definition is new or has changed. The flow stays locked until the transaction ends.
+ *
+ * <p>After a failed append or erase, the commit throws. To carry on, set a savepoint before the
+ * call and roll back to it.
  */
 public final class Outbox {
   /** A definition would have to change between every two calls to use these up. */
@@ -41,7 +45,9 @@ public final class Outbox {
       "SELECT seq, event_id, kind, schema, payload FROM %s.read_events(?, ?)";
 
   private final SchemaName schema;
-  private final String sql;
+  private final boolean isGuarded;
+  private final String appendSql;
+  private final String eraseSql;
   private final Map<String, FlowType> types = new ConcurrentHashMap<>();
 
   /** Uses the producer in the schema {@code outbox}. */
@@ -51,8 +57,23 @@ public final class Outbox {
 
   /** Uses the producer in the given schema. The name is case-sensitive and not quoted. */
   public Outbox(String schema) {
-    this.schema = new SchemaName(schema);
-    this.sql = this.schema.in(APPEND);
+    this(new SchemaName(schema), true);
+  }
+
+  private Outbox(SchemaName schema, boolean isGuarded) {
+    this.schema = schema;
+    this.isGuarded = isGuarded;
+    this.appendSql = schema.in(isGuarded ? AppendGuard.inSavepoint(APPEND) : APPEND);
+    this.eraseSql = schema.in(isGuarded ? AppendGuard.inSavepoint(ERASE) : ERASE);
+  }
+
+  /**
+   * Returns an outbox that uses no subtransaction, for a framework that itself prevents the commit
+   * after every failed call. Without that, the driver's {@code commit} returns normally although
+   * the event, or the whole transaction, is lost.
+   */
+  public Outbox withoutCommitGuard() {
+    return new Outbox(schema, false);
   }
 
   /** Short for {@link #append(Connection, NewEvent)} with {@link NewEvent#of}. */
@@ -70,7 +91,10 @@ public final class Outbox {
    *     fails
    */
   public long append(Connection connection, NewEvent event) throws SQLException {
-    requireTransaction(connection);
+    return write(connection, () -> validateAndAppend(connection, event));
+  }
+
+  private long validateAndAppend(Connection connection, NewEvent event) throws SQLException {
     var checked = CheckedEvent.of(event);
     var name =
         checked
@@ -109,18 +133,21 @@ public final class Outbox {
    *     the grant for {@code erase}, or the database fails
    */
   public long erase(Connection connection, Erasure erasure) throws SQLException {
-    requireTransaction(connection);
+    return write(connection, () -> callErase(connection, erasure));
+  }
+
+  private long callErase(Connection connection, Erasure erasure) throws SQLException {
     // The driver would replace a lone surrogate, and so name another flow.
     if (FlowId.parse(erasure.flowId()).isEmpty()) {
       throw new EraseRefusedException(
           EraseRefusedException.Reason.INVALID_REQUEST, "The flow ID " + FlowId.RULE, null);
     }
-    try (var statement = connection.prepareStatement(schema.in(ERASE))) {
+    try (var statement = connection.prepareStatement(eraseSql)) {
       statement.setString(1, erasure.flowId());
       statement.setString(2, erasure.actor());
       statement.setString(3, erasure.reason());
       statement.setBoolean(4, erasure.dryRun());
-      try (var row = statement.executeQuery()) {
+      try (var row = query(connection, statement)) {
         row.next();
         return row.getLong(1);
       }
@@ -192,6 +219,26 @@ public final class Outbox {
     return statement;
   }
 
+  private interface Write {
+    long run() throws SQLException;
+  }
+
+  private long write(Connection connection, Write write) throws SQLException {
+    requireTransaction(connection);
+    try {
+      return write.run();
+    } catch (SQLException e) {
+      if (isGuarded) {
+        AppendGuard.forbidCommit(connection);
+      }
+      throw e;
+    }
+  }
+
+  private ResultSet query(Connection connection, PreparedStatement statement) throws SQLException {
+    return isGuarded ? AppendGuard.query(connection, statement) : statement.executeQuery();
+  }
+
   private static void requireTransaction(Connection connection) throws SQLException {
     if (connection.getAutoCommit()) {
       throw new SQLException(
@@ -204,7 +251,7 @@ public final class Outbox {
   private String call(
       Connection connection, NewEvent event, CheckedEvent checked, @Nullable String digest)
       throws SQLException {
-    try (var statement = connection.prepareStatement(sql)) {
+    try (var statement = connection.prepareStatement(appendSql)) {
       statement.setString(1, event.flowId());
       statement.setString(2, event.kind());
       statement.setString(3, checked.payload().text());
@@ -213,7 +260,7 @@ public final class Outbox {
       statement.setInt(6, event.schema());
       statement.setString(7, checked.traceparent().orElse(null));
       statement.setString(8, digest);
-      try (var row = statement.executeQuery()) {
+      try (var row = query(connection, statement)) {
         row.next();
         return row.getString(1);
       }

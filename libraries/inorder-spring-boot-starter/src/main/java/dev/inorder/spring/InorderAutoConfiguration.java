@@ -87,7 +87,7 @@ public final class InorderAutoConfiguration {
   @ConditionalOnMissingBean
   InorderOutbox inorderOutbox(BeanFactory beans) {
     return new InorderOutbox(
-        new Outbox(properties.outbox().schema()),
+        new Outbox(properties.outbox().schema()).withoutCommitGuard(),
         transactions,
         PayloadMapper.of(beans),
         metrics(beans),

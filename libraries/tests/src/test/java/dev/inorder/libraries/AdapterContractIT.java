@@ -3,7 +3,6 @@ package dev.inorder.libraries;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.inorder.client.AppendRefusedException;
 import dev.inorder.client.Handler;
@@ -98,7 +97,6 @@ class AdapterContractIT extends WorkerFixture {
   @EnumSource(Adapter.class)
   void libraryThatCommitsFailsWithTheRemedy(Adapter adapter) throws Exception {
     // Liquibase rolls back and returns, and Flyway may follow in the same batch.
-    assumeEndsAreReported();
     Files.writeString(folder.resolve("V1__first.sql"), "SELECT 1;");
     Files.writeString(
         folder.resolve("changes.sql"), "--liquibase formatted sql\n--changeset a:1\nSELECT 1;");
@@ -210,6 +208,11 @@ class AdapterContractIT extends WorkerFixture {
                     new Outbox()
                         .append(connection, NewEvent.of(name, "log.a", "{}").withExpectedSeq(9)))
                 .isInstanceOf(AppendRefusedException.class));
+    mistakes.put(
+        "caughtInvalidPayload",
+        connection ->
+            assertThatThrownBy(() -> new Outbox().append(connection, name, "log.a", "[]"))
+                .isInstanceOf(AppendRefusedException.class));
     return mistakes;
   }
 
@@ -219,7 +222,6 @@ class AdapterContractIT extends WorkerFixture {
   @ParameterizedTest
   @EnumSource(Adapter.class)
   void noEventRunsAfterASwallowedCommitOfItsBatch(Adapter adapter) throws Exception {
-    assumeEndsAreReported();
     queue(Collections.nCopies(60, "A").toArray(String[]::new));
     Set<Long> committing = new ConcurrentSkipListSet<>(List.of(21L, 23L));
     run(
@@ -261,10 +263,13 @@ class AdapterContractIT extends WorkerFixture {
     start(Worker.builder(counting, name, (connection, event) -> calls.append("e")));
 
     Stack.eventually(() -> assertThat(transactions).contains("S"));
+    // Version 13 does not report the end of a transaction, so the worker asks after each event.
+    var pattern =
+        Stack.query("SHOW server_version").get(0).startsWith("13.") ? "S((eS)+S)?" : "S(e+S)?";
     // The first also looks up the consumer's functions.
     assertThat(List.copyOf(transactions).stream().skip(1))
-        .anyMatch(each -> each.contains("ee"))
-        .allMatch(each -> each.matches("S(e+S)?"));
+        .anyMatch(each -> each.matches(".*e.*e.*"))
+        .allMatch(each -> each.matches(pattern));
   }
 
   @ParameterizedTest
@@ -426,10 +431,6 @@ class AdapterContractIT extends WorkerFixture {
     assertThat(effects())
         .filteredOn(label -> label.matches("A\\d+"))
         .isEqualTo(labels(3 * flows.size()));
-  }
-
-  private static void assumeEndsAreReported() throws SQLException {
-    assumeFalse(Stack.query("SHOW server_version").get(0).startsWith("13."), "needs version 14");
   }
 
   private String failure(String flow) {

@@ -17,12 +17,15 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @EnabledIf(Stack.NEEDED)
 class OutboxIT {
@@ -172,20 +175,57 @@ x | order placed | {} | 1 | /kind
         NewEvent.of(flow, "nope.paid", "{}"), Reason.INVALID_REQUEST, "unknown flow type nope");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "autosave=never",
+        "autosave=always",
+        "autosave=always&cleanupSavepoints=true",
+        "autosave=conservative&prepareThreshold=1&defaultRowFetchSize=1",
+        "autosave=conservative&cleanupSavepoints=true",
+        "preferQueryMode=simple"
+      })
+  void commitAfterACaughtRefusalThrowsUnlessASavepointIsRestored(String settings)
+      throws SQLException {
+    try (var own = DriverManager.getConnection(Stack.APP_URL + "&" + settings)) {
+      assertRefusalsPreventTheCommit(own);
+    }
+  }
+
+  private void assertRefusalsPreventTheCommit(Connection own) throws SQLException {
+    own.setAutoCommit(false);
+    var id = Stack.newName();
+    List<ThrowingCallable> refusals =
+        List.of(
+            () -> outbox.append(own, NewEvent.of(id, "log.a", "{}").withExpectedSeq(99)),
+            () -> outbox.append(own, id, "order.placed", "{\"total\":-1}"),
+            () -> outbox.append(own, id, "log.a", "[]"),
+            () -> outbox.erase(own, Erasure.of("unknown", "test", "asked")),
+            () -> outbox.erase(own, Erasure.of("..", "test", "asked")));
+    for (var refused : refusals) {
+      assertThatThrownBy(refused).isInstanceOf(SQLException.class);
+      outbox.append(own, id, "log.lost", "{}");
+      assertThatThrownBy(refused).isInstanceOf(SQLException.class);
+      assertThatThrownBy(own::commit).hasMessageContainingAll("cannot commit", "savepoint");
+
+      outbox.append(own, id, "log.kept", "{}");
+      var savepoint = own.setSavepoint();
+      assertThatThrownBy(refused).isInstanceOf(SQLException.class);
+      own.rollback(savepoint);
+      own.commit();
+    }
+    assertThat(Stack.committed(id)).hasSize(5).allMatch(event -> event.contains("log.kept"));
+  }
+
   @Test
-  void refusalOfTheDatabaseFailsTheTransactionUnlessASavepointIsRestored() throws SQLException {
+  void appendDoesNotReviveAFailedTransaction() throws SQLException {
     outbox.append(connection, placed);
-    var savepoint = connection.setSavepoint();
-    assertThat(refusal(placed).reason()).isEqualTo(Reason.INVALID_TRANSITION);
-    connection.rollback(savepoint);
-    connection.commit();
-
-    outbox.append(connection, flow, "order.paid", "{}");
-    assertThat(refusal(placed).reason()).isEqualTo(Reason.INVALID_TRANSITION);
-    // As after any SQL error, the driver rolls back here and reports nothing. The manual says so.
-    connection.commit();
-
-    assertThat(Stack.committed(flow)).singleElement().asString().contains("order.placed");
+    refusal(placed);
+    assertThatThrownBy(() -> Stack.execute(connection, "SELECT 1 / 0"));
+    assertThatThrownBy(() -> outbox.append(connection, flow, "order.paid", "{}"))
+        .hasMessageContaining("transaction is aborted");
+    assertThatThrownBy(() -> Stack.execute(connection, "SELECT 1"))
+        .hasMessageContaining("transaction is aborted");
   }
 
   @Test
@@ -236,6 +276,7 @@ x | order placed | {} | 1 | /kind
         assertThat(outbox.append(pooled, flow, "log.pooled", "{}")).isEqualTo(seq);
         pooled.commit();
       }
+      assertRefusalsPreventTheCommit(first);
     }
     assertThat(Stack.committed(flow)).hasSize(20);
   }

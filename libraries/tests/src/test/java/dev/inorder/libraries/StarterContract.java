@@ -239,6 +239,18 @@ abstract class StarterContract {
   }
 
   @Test
+  void appendUsesNoSavepoint() {
+    var jdbc = new JdbcTemplate(context.getBean(DataSource.class));
+    transaction.executeWithoutResult(status -> {
+      var pid = jdbc.queryForObject("SELECT pg_backend_pid()", Integer.class);
+      outbox.append(Stack.newName(), "log.a", "{}");
+      assertThat(Stack.POSTGRES.query("SELECT query FROM pg_stat_activity WHERE pid = " + pid))
+          .contains("append_validated")
+          .doesNotContain("SAVEPOINT");
+    });
+  }
+
+  @Test
   void caughtRefusalStillRollsBack() throws SQLException {
     for (var kind : List.of("order.placed", "order.shipped")) {
       var flow = Stack.newName();
