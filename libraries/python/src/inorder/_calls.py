@@ -7,12 +7,18 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
+from functools import lru_cache
 from typing import Any
 
 from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
 
 log = logging.getLogger("inorder")
 W3C = TraceContextTextMapPropagator()
+
+
+@lru_cache(maxsize=1000)
+def warn_once(message: str) -> None:
+    log.warning("%s", message)
 
 
 @dataclass

@@ -4,9 +4,10 @@ import re
 import time
 from typing import Any
 
+from ._calls import warn_once
 from ._driver import Driver
 from ._errors import InvalidRequest
-from ._schemas import faults, warn_once
+from ._schemas import faults
 from ._sql import query, query_in_savepoint
 
 # Without a digest, append_validated writes nothing and returns the definition. The append itself reports other errors.

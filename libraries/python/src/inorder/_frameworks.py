@@ -2,12 +2,12 @@
 
 import re
 import sys
-from functools import cache, lru_cache
+from functools import cache
 from itertools import product
 from typing import Any
 from weakref import WeakKeyDictionary
 
-from ._calls import current_call, log
+from ._calls import current_call, warn_once
 from ._pools import precede
 
 _WRITE = re.compile(
@@ -115,9 +115,4 @@ def _before_closing(db: Any) -> None:
         # An event that is dropped together with its objects, as before an error response, is not missing.
         changes = product((db, transaction), ("new", "dirty", "deleted", "_new", "_dirty", "_deleted"))
         if not any(getattr(owner, name, None) for owner, name in changes):
-            _warn_dropped(_appended[transaction])
-
-
-@lru_cache(maxsize=1000)
-def _warn_dropped(kind: str) -> None:
-    log.warning(_DROPPED, kind)
+            warn_once(_DROPPED % _appended[transaction])

@@ -14,7 +14,7 @@ from jsonschema import Draft202012Validator, ValidationError, validators
 from referencing import Registry
 from referencing.exceptions import Unresolvable
 
-from ._calls import log
+from ._calls import warn_once
 
 _REPORTED_FAULTS = 5
 _PATTERN_SECONDS = 2
@@ -114,11 +114,6 @@ def _versions(definition: str, kind: str) -> dict[str, Any]:
     schemas = events.get(kind.partition(".")[2]) or {}
     # The empty registry fetches nothing from the network.
     return {version: _Validator(schema, registry=Registry()) for version, schema in schemas.items()}
-
-
-@lru_cache(maxsize=256)
-def warn_once(message: str) -> None:
-    log.warning("%s", message)
 
 
 def faults(definition: str, kind: str, version: int, payload: str) -> list[str]:
