@@ -332,7 +332,7 @@ describe('appends that are not awaited stay out of the next transactions on thei
       const forgetful = begin(single, async tx => void (appends = Promise.allSettled([1, 2, 3, 4].map(() => append(tx, flow, 'job.a')))));
       const others = [...'abc'].map(body => begin(single, async (tx, query) => {
         await query(`INSERT INTO handled (flow_id, body) VALUES ('${flow}', '${body}')`);
-        await setTimeout(100);
+        await appends;
       }));
 
       await Promise.all([assert.rejects(forgetful, says(/An append has not finished/)), ...others]);
