@@ -57,7 +57,8 @@ public final class ConsumerSchema {
               "postgres/017-positions.sql",
               "postgres/018-accounting.sql",
               "postgres/019-set-based-take.sql",
-              "postgres/020-oldest-release.sql"),
+              "postgres/020-oldest-release.sql",
+              "postgres/021-batch-guard.sql"),
           List.of(
               "position_raise",
               "position_refresh",
@@ -90,6 +91,7 @@ public final class ConsumerSchema {
               "subscription_claim",
               "subscription_delete",
               "subscription_purge",
+              "subscription_guard",
               "subscribe",
               "take",
               "take_with_context",

@@ -43,11 +43,9 @@ final class AppendGuard {
   static void forbidCommit(Connection connection) {
     tryToRun(
         connection,
-        """
-        DECLARE "inorder_refused_%s" CURSOR WITH HOLD FOR SELECT CAST(pg_catalog.concat(
-          'An append or erase failed, so this transaction cannot commit. To carry on, set a savepoint before the call and roll back to it') AS integer)\
-        """
-            .formatted(UUID.randomUUID()));
+        BatchGuard.refusingCommit(
+            "inorder_refused_" + UUID.randomUUID(),
+            "An append or erase failed, so this transaction cannot commit. To carry on, set a savepoint before the call and roll back to it"));
   }
 
   /**

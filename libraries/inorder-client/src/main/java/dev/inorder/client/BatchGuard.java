@@ -15,6 +15,9 @@ import org.postgresql.PGConnection;
  * has been replaced by another.
  */
 final class BatchGuard {
+  /** Precedes the query that takes events, so that a trigger refuses a commit after CLOSE ALL. */
+  static final String ENABLE = "SET LOCAL inorder.guard = 'on'";
+
   /**
    * Columns for the query that takes events, which run only if it finds one. The second has no
    * effect on this transaction, but from version 14 the server tells the driver when it reverts.
@@ -30,14 +33,17 @@ final class BatchGuard {
       """
       DO $$ BEGIN
         IF pg_catalog.current_setting('inorder.batch', true) OPERATOR(pg_catalog.=) 'on' THEN
-          EXECUTE 'DECLARE inorder_guard CURSOR WITH HOLD FOR SELECT CAST(pg_catalog.concat(
-            ''Only Inorder may commit a batch. Return from the handler instead, and leave autocommit off'') AS integer)';
+          EXECUTE $cursor$%s$cursor$;
         END IF;
       END $$\
-      """;
+      """
+          .formatted(
+              refusingCommit(
+                  "inorder_guard",
+                  "Only Inorder may commit a batch. Return from the handler instead, and leave autocommit off"));
 
   private static final String PROBE = "MOVE 0 inorder_guard";
-  private static final String CLOSE = "CLOSE inorder_guard";
+  private static final String CLOSE = "CLOSE inorder_guard; SET LOCAL inorder.guard = 'off'";
 
   private final Connection connection;
   private final Connection driver;
@@ -49,6 +55,12 @@ final class BatchGuard {
     this.connection = connection;
     this.driver = driverOf(connection);
     this.isReported = isMarked();
+  }
+
+  /** Returns a statement that makes a commit fail with this message until its cursor is closed. */
+  static String refusingCommit(String cursor, String message) {
+    return "DECLARE \"%s\" CURSOR WITH HOLD FOR SELECT CAST(pg_catalog.concat('%s') AS integer)"
+        .formatted(cursor, message);
   }
 
   /**

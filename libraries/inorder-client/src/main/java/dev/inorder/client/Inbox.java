@@ -33,8 +33,8 @@ final class Inbox {
   }
 
   private static String guarded(String context, String function) {
-    return "SELECT source, flow_id, seq, event_id, kind, schema, payload, %s, %s FROM %%s.%s(?, ?); %s"
-        .formatted(context, BatchGuard.MARK, function, BatchGuard.DECLARE);
+    return "%s; SELECT source, flow_id, seq, event_id, kind, schema, payload, %s, %s FROM %%s.%s(?, ?); %s"
+        .formatted(BatchGuard.ENABLE, context, BatchGuard.MARK, function, BatchGuard.DECLARE);
   }
 
   /** If there are events, the transaction cannot commit until its {@link BatchGuard} allows it. */
@@ -51,6 +51,7 @@ final class Inbox {
       statement.setInt(2, limit);
       List<ReceivedEvent> events = new ArrayList<>();
       statement.execute();
+      statement.getMoreResults();
       try (var row = statement.getResultSet()) {
         while (row.next()) {
           events.add(event(row));

@@ -165,7 +165,10 @@ class AdapterContractIT extends WorkerFixture {
             "COMMIT AND CHAIN",
             "ROLLBACK",
             "ROLLBACK AND CHAIN",
-            "CLOSE ALL")) {
+            "CLOSE ALL",
+            "CLOSE ALL; COMMIT",
+            "CLOSE ALL; RESET ALL; COMMIT",
+            "SET CONSTRAINTS ALL IMMEDIATE; COMMIT")) {
       mistakes.put(script.replaceAll("\\W", ""), connection -> Stack.execute(connection, script));
     }
     mistakes.put("swallowedCommit", connection -> swallow(connection, "COMMIT"));
@@ -329,6 +332,7 @@ class AdapterContractIT extends WorkerFixture {
           swallow(connection, "SELECT 1 / 0");
           connection.rollback(savepoint);
           Stack.execute(connection, "SET LOCAL default_transaction_read_only = off");
+          Stack.execute(connection, "SET CONSTRAINTS ALL IMMEDIATE; RESET ALL");
           write(connection, event);
         });
     Stack.awaitLag(name, 0);
@@ -360,19 +364,7 @@ class AdapterContractIT extends WorkerFixture {
   void workerThatIsKilledInItsTransactionLosesAndRepeatsNothing(Adapter adapter) throws Exception {
     queue(Collections.nCopies(10, "A").toArray(String[]::new));
     var output = folder.resolve("output");
-    var process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Victim.class.getName(),
-                adapter.name(),
-                Stack.APP_URL,
-                name)
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
+    var process = Stack.launch(Victim.class, output, adapter.name(), Stack.APP_URL, name);
     try {
       Stack.eventually(() -> assertThat(Files.readString(output)).contains("wrote seq 5"));
     } finally {

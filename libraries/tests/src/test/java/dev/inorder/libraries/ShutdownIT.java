@@ -60,19 +60,7 @@ class ShutdownIT {
     Stack.subscribe(name, "log." + name);
     Stack.queue(name, "log." + name, List.of(name));
     var output = folder.resolve("output");
-    var process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Application.class.getName(),
-                library,
-                Stack.APP_URL,
-                name)
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
+    var process = Stack.launch(Application.class, output, library, Stack.APP_URL, name);
     try {
       Stack.eventually(() -> assertThat(Files.readString(output)).contains("handling " + name));
       process.destroy();

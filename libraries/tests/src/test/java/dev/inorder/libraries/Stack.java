@@ -213,6 +213,16 @@ final class Stack {
     }
   }
 
+  /** Runs a class of the tests in a JVM of its own, whose output goes to a file. */
+  static Process launch(Class<?> main, Path output, String... arguments) throws IOException {
+    var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    var classes = System.getProperty("java.class.path");
+    var builder =
+        new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-cp", classes, main.getName());
+    builder.command().addAll(List.of(arguments));
+    return builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+  }
+
   static void execute(String sql) {
     new JdbcTemplate(POOL).execute(sql);
   }

@@ -39,7 +39,10 @@ class MigrationRulesTest {
    * The changes since the latest release that look risky but are harmless to it, each with the
    * reason and the test that shows it. A key is like {@code trigger outbox_log.outbox_count}.
    */
-  private static final Map<String, String> HARMLESS = Map.of();
+  private static final Map<String, String> HARMLESS =
+      Map.of(
+          "trigger subscription_cursor.subscription_guard",
+          "It runs only after a setting that 0.4 never makes. See RollbackIT and ReleasedPackagesIT.");
 
   private static final List<String> RELEASED =
       List.of(

@@ -22,7 +22,7 @@ record SchemaParts(List<Part> parts) {
         LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum
       UNION ALL
       SELECT 'constraint', relname, conname, pg_get_constraintdef(pg_constraint.oid)
-      FROM own JOIN pg_constraint ON conrelid = own.oid AND contype <> 'n'
+      FROM own JOIN pg_constraint ON conrelid = own.oid AND contype NOT IN ('n', 't')
       UNION ALL
       SELECT 'index', relname, indexrelid::regclass::name, pg_get_indexdef(indexrelid) FROM own JOIN pg_index ON indrelid = own.oid
       UNION ALL

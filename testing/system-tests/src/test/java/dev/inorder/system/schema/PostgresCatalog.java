@@ -43,7 +43,7 @@ record PostgresCatalog(Transaction tx, Schema schema) {
   private static final String CONSTRAINTS =
       """
       SELECT CASE contype WHEN 'p' THEN '' ELSE format('CONSTRAINT %I ', conname) END || pg_get_constraintdef(oid, true)
-      FROM pg_constraint WHERE conrelid = to_regclass(?) AND contype <> 'n' ORDER BY contype <> 'p', conname\
+      FROM pg_constraint WHERE conrelid = to_regclass(?) AND contype NOT IN ('n', 't') ORDER BY contype <> 'p', conname\
       """;
 
   private static final String OPTIONS =
