@@ -32,6 +32,7 @@ function create(name) {
     .on(['*', 'ledger.@erased'], insertAnd(() => ++calls % 100 === 0 && fail()))
     .on('job.poisoned', insertAnd(fail))
     .on('job.committing', insertAnd(db => raw(db, 'COMMIT')))
+    .on('job.closing', insertAnd(db => raw(db, 'CLOSE ALL').then(() => raw(db, 'COMMIT'))))
     .on('job.swallowing', insertAnd(db => raw(db, 'SELECT 1 / 0').catch(() => undefined)))
     .on('job.refused', insertAnd(db => append(join(db), `reply:${name}`, 'job.noted', {}, { expectedSeq: 9 }).catch(() => undefined)))
     .on('job.asked', (event, db) =>

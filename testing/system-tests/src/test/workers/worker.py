@@ -1,4 +1,4 @@
-"""What ContractWorker and LibraryWorker do, in Python. The arguments are the same, after an optional adapter."""
+"""What ContractWorker and LibraryWorker do, in Python. The arguments are the same, after the adapter's name."""
 
 import asyncio
 import contextlib
@@ -14,7 +14,7 @@ from urllib.parse import parse_qs, urlsplit
 
 import inorder
 
-*chosen, url, subscriptions, seed, mode = sys.argv[1:]
+chosen, url, subscriptions, seed, mode = sys.argv[1:]
 url = url.removeprefix("jdbc:")
 should_hold = threading.Event()
 random.seed(seed)
@@ -76,10 +76,10 @@ class AsyncPsycopg(Psycopg):
     def worker(self, name, **settings):
         return inorder.AsyncWorker(url, name, **settings)
 
-    def run(self, worker):
+    def run(self, *workers):
         async def main():
-            asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, worker.stop)
-            await worker.run()
+            asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, lambda: [each.stop() for each in workers])
+            await asyncio.gather(*(each.run() for each in workers))
 
         asyncio.run(main())
 
@@ -148,7 +148,7 @@ class DjangoPsycopg2(Django):
         super().__init__()
 
 
-adapter = globals()[chosen[0] if chosen else "Psycopg"]()
+adapter = globals()[chosen]()
 
 
 async def done(result):
@@ -210,6 +210,12 @@ def create(name):
     async def commit(event, db):
         await insert(event, db)
         await done(adapter.commit(db))
+
+    @on("job.closing")
+    async def close_and_commit(event, db):
+        await done(adapter.execute(db, "CLOSE ALL"))
+        await insert(event, db)
+        await done(adapter.execute(db, "COMMIT"))
 
     @on("job.swallowing")
     async def swallow(event, db):

@@ -52,6 +52,7 @@ public final class ContractWorker {
     switch (event.kind()) {
       case "job.poisoned" -> throw new IllegalStateException("a test");
       case "job.committing" -> Jdbc.run(connection, "COMMIT");
+      case "job.closing" -> Jdbc.run(connection, "CLOSE ALL; COMMIT");
       case "job.swallowing" -> swallowAnError(connection);
       case "job.refused" -> catchARefusal(connection);
       case "job.called" -> call(event);

@@ -40,6 +40,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -203,13 +204,16 @@ abstract class Stage {
 
   /** The subscriptions are joined by commas. */
   Slot startWorker(Class<?> main, Database database, String subscriptions, String mode) {
-    return startWorker(Handler.java(main), database, subscriptions, mode);
+    return startWorker(seed -> Handler.java(main), database, subscriptions, mode);
   }
 
-  Slot startWorker(List<String> program, Database database, String subscriptions, String mode) {
+  Slot startWorker(
+      LongFunction<List<String>> program, Database database, String subscriptions, String mode) {
     var url = database.url("app");
     workers.add(
-        own(new Slot(random, seed -> new Handler(program, url, subscriptions, seed, mode))));
+        own(
+            new Slot(
+                random, seed -> new Handler(program.apply(seed), url, subscriptions, seed, mode))));
     return workers.getLast();
   }
 

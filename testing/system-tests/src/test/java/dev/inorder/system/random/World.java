@@ -15,6 +15,7 @@ import dev.inorder.system.handlers.LibraryWorker;
 import dev.inorder.system.handlers.ReceiverLog;
 import dev.inorder.system.handlers.SqlWorker;
 import dev.inorder.system.wire.FaultProxy;
+import dev.inorder.system.workers.Adapter;
 import dev.inorder.system.workers.Packages;
 import java.net.URI;
 import java.nio.file.Path;
@@ -158,15 +159,22 @@ final class World extends Stage {
     assertThat(consumerDb.run(sql, FILTERED, filter)).singleElement().isIn("created", "updated");
   }
 
-  /** One for each language. */
+  /** One for each language. Those of the packages get a random driver or ORM at each start. */
   void startLibraryWorkers() {
     startWorker(LibraryWorker.class, consumerDb, ALL + "," + FILTERED, "");
     if (Packages.areBuilt()) {
-      startWorker(Packages.pythonWorker(), consumerDb, ALL + "," + FILTERED, "");
-      startWorker(Packages.typeScriptWorker(), consumerDb, ALL + "," + FILTERED, "");
+      for (var adapters : List.of(Adapter.ofPython(), Adapter.ofTypeScript())) {
+        startWorker(seed -> commandOf(adapters, seed), consumerDb, ALL + "," + FILTERED, "");
+      }
     } else {
       Prerequisite.reportMissing(Packages.NEEDED);
     }
+  }
+
+  private static List<String> commandOf(List<Adapter> adapters, long seed) {
+    var adapter = adapters.get(Math.floorMod(seed, adapters.size()));
+    System.out.println("a worker starts on " + adapter);
+    return adapter.command();
   }
 
   void startSqlWorker(SqlWorker.Mode mode) {

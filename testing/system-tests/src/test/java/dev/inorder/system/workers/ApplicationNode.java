@@ -46,6 +46,26 @@ final class ApplicationNode implements AutoCloseable {
     server.query(GRANTS + HandledTable.CREATE);
   }
 
+  void backUp() {
+    server.client("pg_dump", "--format=custom", "--file=dump");
+    server.query("CREATE DATABASE backup");
+    server.client("pg_restore", "--dbname=" + uriOf("backup"), "dump");
+  }
+
+  /** Ends all sessions, and replaces the database under the running node. */
+  void restore() {
+    server.client(
+        "psql",
+        "--dbname=" + uriOf("template1"),
+        "--set=ON_ERROR_STOP=on",
+        "--command=DROP DATABASE postgres WITH (FORCE)",
+        "--command=ALTER DATABASE backup RENAME TO postgres");
+  }
+
+  private String uriOf(String database) {
+    return server.url().replace("jdbc:", "").replace("/postgres?", "/" + database + "?");
+  }
+
   @Override
   public void close() {
     app.close();

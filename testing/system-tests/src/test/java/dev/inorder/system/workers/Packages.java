@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -19,7 +18,7 @@ public final class Packages extends Needed {
       "the Python and TypeScript packages (make packages), and their tools (see CONTRIBUTING.md)";
 
   private static final Path HOME = StackTest.HOME.toAbsolutePath().normalize();
-  private static final String PYTHON = System.getenv().getOrDefault("INORDER_PYTHON", "python3");
+  static final String PYTHON = System.getenv().getOrDefault("INORDER_PYTHON", "python3");
 
   private static final Path ARCHIVES = HOME.resolve("target/packages");
   private static Optional<Path> installed = Optional.empty();
@@ -37,20 +36,6 @@ public final class Packages extends Needed {
     return Files.exists(ARCHIVES)
         && succeeds("npm", "--version")
         && succeeds(PYTHON, "-c", "import httpx, opentelemetry, psycopg, pydantic");
-  }
-
-  /** The commands that start the two workers of {@code src/test/workers}. */
-  public static List<String> pythonWorker() {
-    return List.of(PYTHON, folder().resolve("worker.py").toString());
-  }
-
-  public static List<String> typeScriptWorker() {
-    return List.of("node", folder().resolve("worker.mjs").toString());
-  }
-
-  /** The same worker on an ORM of {@code libraries/typescript/test/orms.mjs}. */
-  static List<String> typeScriptWorker(String orm) {
-    return List.of("env", "ORM=" + orm, "node", frameworks().resolve("worker.mjs").toString());
   }
 
   /** The TypeScript package with its tests, and with the ORMs and tools that those pin. */

@@ -120,7 +120,7 @@ class PythonExamplesIT {
   private Handler start(String example, String arguments) {
     var command = new ArrayList<>(List.of("env", "-C", EXAMPLES.resolve(example).toString()));
     variables().forEach((name, value) -> command.add(name + "=" + value));
-    command.add(Packages.pythonWorker().getFirst());
+    command.add(Packages.PYTHON);
     command.addAll(List.of(arguments.split(" ")));
     processes.add(new Handler(command));
     return processes.getLast();

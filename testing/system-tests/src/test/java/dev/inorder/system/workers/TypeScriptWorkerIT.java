@@ -1,7 +1,6 @@
 package dev.inorder.system.workers;
 
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -12,18 +11,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class TypeScriptWorkerIT extends WorkerContract {
   @Override
   List<Adapter> adapters() {
-    var orms =
-        Stream.of(
-                "prisma",
-                "drizzle",
-                "drizzle-postgres.js",
-                "kysely",
-                "knex",
-                "typeorm",
-                "postgres.js",
-                "sequelize")
-            .map(orm -> new Adapter(orm, Packages.typeScriptWorker(orm), 0));
-    return Stream.concat(Stream.of(new Adapter("pg", Packages.typeScriptWorker(), 0)), orms)
-        .toList();
+    return Adapter.ofTypeScript();
   }
 }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,14 +43,6 @@ abstract class WorkerContract {
       CREATE CONSTRAINT TRIGGER at_commit AFTER INSERT ON app.handled INITIALLY DEFERRED
       FOR EACH ROW WHEN (NEW.body LIKE '%deferred%') EXECUTE FUNCTION app.check_row()\
       """;
-
-  /** A worker program on one driver or ORM, and its exit code after SIGTERM. */
-  record Adapter(String name, List<String> command, int exitCode) {
-    @Override
-    public String toString() {
-      return name;
-    }
-  }
 
   abstract List<Adapter> adapters();
 
@@ -135,8 +128,9 @@ abstract class WorkerContract {
   @ParameterizedTest
   @MethodSource("adapters")
   void poisonedEventStallsOnlyItsFlowUntilItIsSkipped(Adapter adapter) throws SQLException {
-    // After its write, a handler throws, commits, catches an SQL error, or catches a refusal.
-    var poisons = List.of("poisoned", "committing", "swallowing", "refused", "noted");
+    // After its write, a handler throws, commits, does so after CLOSE ALL, catches an SQL error, or
+    // catches a refusal.
+    var poisons = List.of("poisoned", "committing", "closing", "swallowing", "refused", "noted");
     append("before", "noted", 20);
     for (var kind : poisons) {
       append(kind, "noted", 1);
@@ -243,6 +237,43 @@ abstract class WorkerContract {
         .untilAsserted(() ->
             assertThat(sql(reply, "reply:" + name + "A"))
                 .containsExactly(key(1, name, "reply") + " " + TRACE_ID));
+  }
+
+  /**
+   * The restore takes back the rows and the progress of seqs 4 to 6, which the source still has.
+   */
+  @Test
+  void runningWorkersHandleAgainExactlyWhatARestoreHasTakenBack(@TempDir Path folder)
+      throws IOException {
+    var names = IntStream.range(0, adapters().size()).mapToObj(i -> "restored" + i).toList();
+    try (var own = new ApplicationNode(folder)) {
+      for (int i = 0; i < names.size(); i++) {
+        var created = own.app.consumer().put("/subscriptions/" + names.get(i), "{}");
+        assertThat(created.status()).isEqualTo(201);
+        workers.add(new Handler(adapters().get(i).command(), own.appUrl, names.get(i), 0, ""));
+      }
+      appendAtOtherUpTo(3, own, names);
+      own.backUp();
+      appendAtOtherUpTo(6, own, names);
+      own.restore();
+      appendAtOtherUpTo(9, own, names);
+    }
+  }
+
+  private void appendAtOtherUpTo(int last, ApplicationNode own, List<String> subscriptions) {
+    for (int i = 0; i < 3; i++) {
+      var reply =
+          own.other.producer().post("/flows/A/advance?event_id=new", "{\"kind\":\"job.noted\"}");
+      assertThat(reply.status()).isEqualTo(201);
+    }
+    var rows = "SELECT seq FROM app.handled WHERE subscription = '%s' ORDER BY position";
+    for (var subscription : subscriptions) {
+      await()
+          .failFast(() -> workers.forEach(Handler::requireAlive))
+          .untilAsserted(() ->
+              assertThat(own.server.query(rows.formatted(subscription)).lines())
+                  .isEqualTo(seqs(last)));
+    }
   }
 
   private String key(int seq, String eventId, String purpose) {
