@@ -14,7 +14,7 @@ from typing import Any, TypeVar, get_args, get_origin, get_type_hints
 from opentelemetry import trace
 from pydantic import TypeAdapter
 
-from ._calls import W3C, Call, log, running
+from ._calls import W3C, Call, running, warn_once
 from ._driver import Driver
 from ._events import Event, parsed_payload
 from ._frameworks import observe_frameworks
@@ -24,13 +24,12 @@ from ._tasks import on_own_loop, on_shared_loop
 Handler = TypeVar("Handler", bound=Callable[[Event[Any]], object] | Callable[[Event[Any], Any], object])
 EVENT: TypeAdapter[Event[Any]] = TypeAdapter(Event[Any])
 _UNFINISHED = (Awaitable, Future, Generator, AsyncGenerator)
-_WARNINGS_LIMIT = 1000
 _OTHER_WRITE = (
-    "a handler writes through {} on another connection than the event's, so a retry or a crash repeats the write,"
+    "{}: a handler writes through {} on another connection than the event's, so a retry or a crash repeats the write,"
     " and it is lost if nothing commits it. {}. If it is to another database, make it idempotent and pass external=True"
 )
 _NEW_VERSION = (
-    "the handler of {} names no version, and gets version {} of the payload. Pass schema= to on() to say which"
+    "{}: the handler of {} names no version, and gets version {} of the payload. Pass schema= to on() to say which"
     " versions it understands"
 )
 
@@ -74,7 +73,6 @@ class Handlers:
         self.subscription = subscription
         self._routes: dict[str, dict[int | None, Route]] = {}  # by kind, and then by version
         self._is_external = self._is_running = False
-        self._warnings: set[str] = set()
 
     def on(
         self, *kinds: str, external: bool = False, schema: int | Sequence[int] | None = None
@@ -152,7 +150,7 @@ class Handlers:
                 f" {[*routes]}; add one with schema={event.schema}"
             )
         if event.schema > 1:
-            self._warn_once(_NEW_VERSION.format(kind, event.schema))
+            warn_once(_NEW_VERSION.format(self.subscription, kind, event.schema))
         return routes[None]
 
     def _database(self) -> str | None:
@@ -161,7 +159,7 @@ class Handlers:
 
     def _on_other_write(self, call: Call, library: str, database: str) -> None:
         if not call.is_external or database == self._database():
-            self._warn_once(_OTHER_WRITE.format(library, self._remedy(call, library)))
+            warn_once(_OTHER_WRITE.format(self.subscription, library, self._remedy(call, library)))
 
     def _remedy(self, call: Call, library: str) -> str:
         if library == "Django":
@@ -169,8 +167,3 @@ class Handlers:
         if library == "SQLAlchemy" and call.is_on_own_loop():
             return "Use AsyncWorker or receive_async, pass your async_sessionmaker as connect, and write through db"
         return "Write through the handler's db; to get a session there, pass your sessionmaker as connect"
-
-    def _warn_once(self, message: str) -> None:
-        if message not in self._warnings and len(self._warnings) < _WARNINGS_LIMIT:
-            self._warnings.add(message)
-            log.warning("%s: %s", self.subscription, message)
