@@ -94,7 +94,13 @@ class Psycopg(_Libpq):
 
     def reading(self) -> AbstractAsyncContextManager[Any]:
         # After a read that began a transaction, the caller's next block would be a mere savepoint.
-        return self.transaction() if self.is_idle() and not self.db.autocommit else nullcontext()
+        return self._own_transaction() if self.is_idle() and not self.db.autocommit else nullcontext()
+
+    @asynccontextmanager
+    async def _own_transaction(self) -> AsyncIterator[None]:
+        async with self.transaction() as block:
+            block.is_inorders_read = True  # The caller's pending appends do not belong to it.
+            yield
 
     def exclusive(self) -> AbstractAsyncContextManager[Any]:
         return self._locks.setdefault(self.db, asyncio.Lock()) if self.is_async else nullcontext()

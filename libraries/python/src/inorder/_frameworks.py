@@ -8,7 +8,7 @@ from typing import Any
 from weakref import WeakKeyDictionary
 
 from ._calls import current_call, warn_once
-from ._pools import precede
+from ._hooks import precede
 
 _WRITE = re.compile(
     r"(?:\s|/\*[^*]*\*/|--[^\n]*\n)*(?:WITH\b[^']*?[()]\s*)?(?:INSERT\s+INTO|UPDATE|DELETE\s+FROM|MERGE\s+INTO|TRUNCATE)\s",
@@ -75,7 +75,7 @@ def _listen_to_sessions() -> None:
 
 def _on_added(session: Any, instance: object) -> None:
     """An object that is added to another session and never flushed would be lost without a statement."""
-    if (call := current_call()) and session is not sync_session(call.db):
+    if (call := current_call()) and session is not sync_db(call.db):
         from sqlalchemy.exc import UnboundExecutionError
 
         try:
@@ -86,13 +86,14 @@ def _on_added(session: Any, instance: object) -> None:
             call.note_write(None, "SQLAlchemy", str(bind.url.database))
 
 
-def sync_session(db: Any) -> Any:
-    return getattr(db, "sync_session", db)
+def sync_db(db: Any) -> Any:
+    """Returns the blocking session or connection behind an asynchronous one of SQLAlchemy."""
+    return getattr(db, "sync_connection", getattr(db, "sync_session", db))
 
 
 def note_append(db: Any, kind: str) -> None:
     """A session or connection of SQLAlchemy begins its next transaction by itself, and closing it rolls that back."""
-    db = getattr(db, "sync_connection", sync_session(db))
+    db = sync_db(db)
     # A savepoint may be rolled back on purpose, and a session on a connection leaves the commit to that.
     is_own = hasattr(db, "in_nested_transaction") and not hasattr(getattr(db, "bind", None), "in_transaction")
     if is_own and not db.in_nested_transaction():

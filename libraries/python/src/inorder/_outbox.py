@@ -1,6 +1,8 @@
 """Appends and reads in the caller's PostgreSQL transaction. `outbox` names the producer's schema."""
 
 import json
+from collections.abc import Coroutine
+from functools import partial
 from typing import Any
 
 from typing_extensions import Unpack
@@ -8,11 +10,13 @@ from typing_extensions import Unpack
 from ._adapters import driver_for
 from ._awaiting import finish
 from ._calls import current_call, current_traceparent
+from ._coroutines import coroutine_function
 from ._definitions import check_payload
 from ._driver import Driver
 from ._errors import InorderError
 from ._events import Flow, Id, Options, RecordedEvent, checked_id, payload_json
 from ._frameworks import note_append
+from ._pending import track
 from ._sql import forbid_commit, query, query_in_savepoint, quoted, sqlstate
 
 _APPEND = """SELECT {}.append(:flow_id, :kind, CAST(:payload AS text), :event_id,
@@ -44,7 +48,8 @@ def append(
     return finish(_append(driver, (flow_id, kind, payload), options, outbox=outbox, savepoint=savepoint))
 
 
-async def append_async(
+@coroutine_function
+def append_async(
     db: Any,
     flow_id: Id,
     kind: str,
@@ -53,10 +58,11 @@ async def append_async(
     outbox: str = "outbox",
     savepoint: bool = False,
     **options: Unpack[Options],
-) -> int:
-    """Does what `append` does, on an asynchronous connection or session."""
+) -> Coroutine[Any, Any, int]:
+    """Does what `append` does, on an asynchronous connection or session. Without its await, the commit fails."""
     driver = driver_for(db, is_async=True)
-    return await _append(driver, (flow_id, kind, payload), options, outbox=outbox, savepoint=savepoint)
+    start = partial(_append, driver, (flow_id, kind, payload), options, outbox=outbox, savepoint=savepoint)
+    return track(driver, kind, start)
 
 
 async def _append(

@@ -6,12 +6,12 @@ crashes the process. No event precedes a pool's ping, so the check precedes the 
 
 import asyncio
 import sys
-from collections.abc import Callable
-from functools import cache, wraps
+from functools import cache
 from typing import Any
 from weakref import WeakKeyDictionary
 
 from ._calls import current_call
+from ._hooks import precede
 
 OTHER_LOOP = (
     "The handler uses a connection or client of the application's event loop, but runs on a loop of its own."
@@ -41,18 +41,6 @@ def _protect_sqlalchemy() -> None:
 
     precede(AsyncAdaptedQueuePool, "connect", _check_sqlalchemy_pool)
     event.listen(Pool, "checkin", _close_connection_of_ending_loop)
-
-
-def precede(owner: type, name: str, check: Callable[..., None]) -> None:
-    """Makes a method pass its positional arguments to `check` first."""
-    method = getattr(owner, name)
-
-    @wraps(method)
-    def checked(*arguments: Any, **options: Any) -> Any:
-        check(*arguments)
-        return method(*arguments, **options)
-
-    setattr(owner, name, checked)
 
 
 def _check_asyncpg_pool(pool: Any) -> None:

@@ -47,10 +47,10 @@ async def query_in_savepoint(driver: Driver, sql: str, /, **values: object) -> l
             raise
 
 
-async def forbid_commit(driver: Driver) -> None:
+async def forbid_commit(driver: Driver, message: str = _REFUSED) -> None:
     """Makes the commit raise. That of an aborted transaction would roll back and report success."""
     with suppress(Exception):  # The connection is lost, or the transaction was aborted before.
-        await driver.query(_NO_COMMIT.format(f"inorder_refused_{secrets.token_hex(8)}", _REFUSED), {})
+        await driver.query(_NO_COMMIT.format(f"inorder_refused_{secrets.token_hex(8)}", message), {})
 
 
 @asynccontextmanager

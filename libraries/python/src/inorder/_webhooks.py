@@ -2,14 +2,16 @@ import json
 import os
 import re
 import sqlite3
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Coroutine, Iterator, Sequence
 from contextlib import closing, contextmanager, suppress
 from decimal import Decimal
+from functools import partial
 from typing import Any
 
 from ._adapters import driver_for
 from ._awaiting import finish
 from ._connections import Connections, borrow, connections_to
+from ._coroutines import coroutine_function, expect_await, refuse_if_discarded
 from ._driver import Driver
 from ._errors import InvalidWebhook
 from ._events import Event, payload_json
@@ -24,6 +26,7 @@ _LOCK = "SELECT pg_try_advisory_xact_lock(hashtextextended(:flow, 0))"
 _LOCK_TABLE = "SELECT pg_advisory_xact_lock(hashtextextended('inorder_webhook', 0))::text"
 _DENIED = {True: sqlite3.SQLITE_DENY, False: sqlite3.SQLITE_OK}
 _BUSY = "An earlier request for this flow is still being handled"
+_NOT_AWAITED = "{}: an event was not handled, and a 2xx response loses it. Write await receive_async(...), and then respond"
 
 
 class Receiver(Handlers):
@@ -129,8 +132,13 @@ class Webhooks(Receiver):
                     finish(self._handle(event, db, None))
                 return db is not None
 
-    async def receive_async(self, body: bytes, headers: Any) -> bool:
+    @coroutine_function
+    def receive_async(self, body: bytes, headers: Any) -> Coroutine[Any, Any, bool]:
         """Does what `receive` does on the caller's event loop, with the asynchronous `db` that `connect` supplies."""
+        refuse_if_discarded(message := _NOT_AWAITED.format(self.subscription))
+        return expect_await("receive_async", partial(self._receive_async, body, headers), message)
+
+    async def _receive_async(self, body: bytes, headers: Any) -> bool:
         if not self._connect:
             raise TypeError("receive_async needs connect, such as an async_sessionmaker; or call receive on a thread")
         with self._request(body, headers) as (event, key):

@@ -9,7 +9,7 @@ from django.db.backends.signals import connection_created
 from django.db.models.signals import post_migrate, pre_migrate
 
 from ..._adapters import is_in_test_case_only
-from ..._pools import precede
+from ..._hooks import precede
 from ...testing import set_up_script
 from .._settings import setting
 from . import tester

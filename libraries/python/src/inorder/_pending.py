@@ -1,0 +1,143 @@
+"""Ties a call of append_async to the transaction in which it was made, even if nothing awaits it."""
+
+import asyncio
+import re
+from collections.abc import Awaitable, Callable, Coroutine
+from dataclasses import dataclass, field
+from functools import cache, partial
+from typing import Any
+from weakref import WeakKeyDictionary
+
+from ._adapters import Asyncpg, Psycopg, SqlAlchemy
+from ._awaiting import finish
+from ._coroutines import expect_await, refuse_if_discarded
+from ._driver import Driver, Native
+from ._frameworks import sync_db
+from ._hooks import precede, precede_exit
+from ._sql import forbid_commit
+
+_REMEDY = "Write await append_async(...) inside the transaction, before its commit"
+_NOT_AWAITED = f"An append was not awaited, so this transaction cannot commit. {_REMEDY}"
+_END = re.compile(r"\s*(COMMIT|END|ROLLBACK|ABORT)\b(?![^;]*\bTO\b)", re.IGNORECASE)
+
+
+@dataclass(eq=False)
+class _Append:
+    sets: list[set["_Append"]]  # those of `_pending` that have it
+    task: asyncio.Task[Any] | None = None  # the one in which it has started
+    finished: asyncio.Event = field(default_factory=asyncio.Event)
+    has_succeeded: bool = False
+    is_late: bool = False
+
+    def forget(self) -> None:
+        for appends in self.sets:
+            appends.discard(self)
+
+
+_pending: WeakKeyDictionary[Any, set[_Append]] = WeakKeyDictionary()  # by the connection or session that commits
+
+
+def track(driver: Driver, kind: str, start: Callable[[], Awaitable[int]]) -> Coroutine[Any, Any, int]:
+    """Returns the coroutine of an append, without which its transaction cannot commit."""
+    message = f"The event {kind} was not appended, because the call was not awaited in its transaction. {_REMEDY}"
+    caller, is_outside = _current_task(), isinstance(driver, Native) and finish(driver.is_autocommit())
+    if is_outside:
+        refuse_if_discarded(message)  # No commit follows that could fail.
+    append = _Append([] if is_outside else [_pending.setdefault(each, set()) for each in _observed_owners(driver)])
+    for appends in append.sets:
+        appends.add(append)
+
+    async def run() -> int:
+        append.task = _current_task()
+        if append.is_late or (is_outside and caller not in (None, append.task) and not await driver.is_autocommit()):
+            raise RuntimeError(message)
+        try:
+            seq = await start()
+        finally:
+            append.finished.set()
+        append.has_succeeded = True
+        append.forget()
+        return seq
+
+    return expect_await("append_async", run, message)
+
+
+def _current_task() -> asyncio.Task[Any] | None:
+    return asyncio.current_task() if asyncio._get_running_loop() else None
+
+
+async def _settle(owner: Any) -> bool:
+    """Waits for the appends that are running, stops those that have not started, and returns whether one is missing."""
+    appends, is_missing = [*_pending[owner]], False
+    running = [each for each in appends if each.task and not each.finished.is_set()]
+    for append in appends:
+        append.is_late = True
+    for append in appends:
+        if append not in running:
+            # It has not started, or has failed. asyncio has no public way to tell that an error was never retrieved.
+            is_missing |= not append.task or append.task._log_traceback
+        elif append.task is not _current_task():  # A library may roll back when the append's own statement fails.
+            await append.finished.wait()
+            is_missing |= not append.has_succeeded
+    for append in appends:
+        append.forget()
+    return is_missing
+
+
+def _observed_owners(driver: Driver) -> list[Any]:
+    if isinstance(driver, Psycopg):
+        _observe_psycopg()
+        return [driver.db.connection]  # Instrumentation may have wrapped it.
+    if isinstance(driver, Asyncpg):
+        _observe_asyncpg()
+        return [finish(driver.native()).db]
+    _observe_sqlalchemy()
+    db = sync_db(driver.db)
+    return [each for each in (db, getattr(db, "bind", None)) if hasattr(each, "in_transaction")]
+
+
+def _before_end(adapter: type[Driver], db: Any, sql: object = "END", *_: object) -> Awaitable[None] | None:
+    async def settle() -> None:
+        if await _settle(db):
+            await forbid_commit(adapter(db), _NOT_AWAITED)
+
+    return settle() if _pending.get(db) and isinstance(sql, str) and _END.match(sql) else None
+
+
+@cache
+def _observe_psycopg() -> None:
+    from psycopg import AsyncConnection, AsyncCursor, AsyncTransaction
+
+    def before_exit(block: Any, *_: object) -> Awaitable[None] | None:
+        is_callers = block._outer_transaction and not hasattr(block, "is_inorders_read")
+        return _before_end(Psycopg, block.connection) if is_callers else None
+
+    precede(AsyncConnection, "commit", partial(_before_end, Psycopg))
+    precede(AsyncConnection, "rollback", partial(_before_end, Psycopg))
+    precede(AsyncCursor, "execute", lambda cursor, sql="", *_: _before_end(Psycopg, cursor.connection, sql))
+    precede_exit(AsyncTransaction, before_exit)
+
+
+@cache
+def _observe_asyncpg() -> None:
+    from asyncpg import Connection
+
+    precede(Connection, "execute", lambda db, sql="", *_: _before_end(Asyncpg, db, sql))  # Its blocks use it too.
+
+
+@cache
+def _observe_sqlalchemy() -> None:
+    from sqlalchemy.engine import Connection, RootTransaction
+    from sqlalchemy.orm import Session, SessionTransaction
+    from sqlalchemy.util import await_only
+
+    def before_end(db: Any, *_: object) -> None:
+        if _pending.get(db) and await_only(_settle(db)):
+            finish(forbid_commit(SqlAlchemy(db), _NOT_AWAITED))
+
+    for name in ("commit", "rollback", "close"):
+        precede(Connection, name, before_end)
+        precede(Session, name, before_end)
+    for name in ("commit", "rollback"):
+        precede(RootTransaction, name, lambda block: before_end(block.connection))
+        precede(SessionTransaction, name, lambda block, *_: None if block.parent else before_end(block.session))
