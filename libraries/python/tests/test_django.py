@@ -169,6 +169,18 @@ def test_handler_that_ends_the_transaction_fails(name, append, fails_with, mista
         assert fails_with(message)
 
 
+def test_unawaited_orm_write_fails_the_event(name, append, objects, fails_with):
+    worker = inorder.django.Worker(name)
+
+    @worker.on(f"job.{name}.a")
+    async def handle(event):
+        objects.acreate(value=1)
+
+    append("a")
+    with pytest.warns(RuntimeWarning, match="never awaited"), worker:
+        assert fails_with("acreate() without await")
+
+
 def test_failed_hook_is_logged_and_later_hooks_run(name, append, eventually, caplog):
     worker, hooks = inorder.django.Worker(name), []
 

@@ -280,6 +280,6 @@ class BaseWorker(Handlers, ABC):
         return self._own.database()
 
     def _on_other_write(self, call: Call, library: str, database: str) -> None:
-        if library == "Django" and database == self._database():
+        if library == "Django" and database == self._database() and not call.is_over:
             call.refuse(_DJANGO_WRITE)
         super()._on_other_write(call, library, database)

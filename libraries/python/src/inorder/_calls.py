@@ -14,6 +14,10 @@ from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapProp
 
 log = logging.getLogger("inorder")
 W3C = TraceContextTextMapPropagator()
+_LATE_USE = (
+    "%s left a task that uses db after its handler has returned. Its writes are not in the event's transaction, and"
+    " may be lost; await the task in the handler"
+)
 
 
 @lru_cache(maxsize=1000)
@@ -25,21 +29,39 @@ def warn_once(message: str) -> None:
 class Call:
     """One call of a handler."""
 
+    name: str  # It names the subscription and the event in the log.
     traceparent: str | None
     db: Any
     connection: Any
     on_other_write: Callable[["Call", str, str], None]  # It gets the library, and the database's name.
     is_external: bool
     blocked_thread: int | None  # The thread that waits for the handler, unless that runs on the application's loop
+    must_await_all: bool  # Whether a coroutine that is never awaited fails the event even if it does not have `db`
     own_loop: asyncio.AbstractEventLoop | None = None  # A loop that ends with the call
     mistake: Exception | None = None  # This fails the event even if the handler catches it.
     tasks: list[asyncio.Task[Any]] = field(default_factory=list)
+    gathers: list[asyncio.Future[Any]] = field(default_factory=list)  # These take over their tasks' errors.
+    other_connections: set[int] = field(default_factory=set)  # the IDs of those that it has written on
     has_appended: bool = False
     is_over: bool = False
+    has_late_use: bool = False
 
     def note_write(self, connection: Any, library: str, database: str) -> None:
-        if connection is not self.connection:
+        if _id(connection) != _id(self.connection):
+            self.other_connections.add(_id(connection))
             self.on_other_write(self, library, database)
+        else:
+            self.note_use()
+
+    def note_driver_write(self, connection: Any, library: str) -> None:
+        if _id(connection) not in self.other_connections:  # A framework above the driver has the better remedy.
+            self.note_write(connection, library, "")
+
+    def note_use(self) -> None:
+        """Call it when the handler's code uses `db`."""
+        if self.is_over and not self.has_late_use:
+            self.has_late_use = True
+            log.error(_LATE_USE, self.name)
 
     def is_on_own_loop(self) -> bool:
         """Returns whether the running loop ends with the call. The handler may have started it, as with asyncio.run."""
@@ -49,6 +71,10 @@ class Call:
     def refuse(self, message: str) -> None:
         self.mistake = RuntimeError(message)
         raise self.mistake
+
+
+def _id(connection: Any) -> int:
+    return id(getattr(connection, "pgconn", connection))  # Instrumentation may have wrapped psycopg's.
 
 
 _running: ContextVar[Call | None] = ContextVar("inorder_call", default=None)
@@ -64,6 +90,11 @@ def running(call: Call) -> Iterator[None]:
         _running.reset(token)
     if call.mistake:
         raise call.mistake
+
+
+def originating_call() -> Call | None:
+    """Returns the call that runs this code, or that has started its task or thread and may be over."""
+    return _running.get()
 
 
 def current_call() -> Call | None:

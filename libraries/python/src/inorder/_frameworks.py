@@ -1,17 +1,19 @@
-"""Observes a handler's writes on other connections of SQLAlchemy and Django, and sessions that drop an event."""
+"""Observes a handler's writes outside its transaction, in each database library, and sessions that drop an event."""
 
 import re
 import sys
+from contextlib import suppress
 from functools import cache
 from itertools import product
 from typing import Any
 from weakref import WeakKeyDictionary
 
-from ._calls import current_call, warn_once
+from ._calls import originating_call, warn_once
 from ._hooks import precede
 
 _WRITE = re.compile(
-    r"(?:\s|/\*[^*]*\*/|--[^\n]*\n)*(?:WITH\b[^']*?[()]\s*)?(?:INSERT\s+INTO|UPDATE|DELETE\s+FROM|MERGE\s+INTO|TRUNCATE)\s",
+    r"(?:\s|/\*[^*]*\*/|--[^\n]*\n)*(?:WITH\b[^']*?[()]\s*)?"
+    r"(?:INSERT\s+INTO|UPDATE|DELETE\s+FROM|MERGE\s+INTO|TRUNCATE|COPY\s+[^\s(]+\s*(?:\([^)]*\)\s*)?FROM)\s",
     re.IGNORECASE,
 )
 _DROPPED = (
@@ -30,6 +32,46 @@ def observe_frameworks() -> None:
         _listen_to_sessions()
     if "django.db" in sys.modules:
         _observe_django()
+    if "psycopg" in sys.modules:
+        _observe_psycopg()
+    if "asyncpg" in sys.modules:
+        _observe_asyncpg()
+
+
+@cache
+def _observe_psycopg() -> None:
+    """The classes of psycopg2 are written in C, and cannot be observed."""
+    from psycopg import AsyncCursor, Cursor
+
+    for owner, name in product((Cursor, AsyncCursor), ("execute", "executemany", "copy")):
+        precede(owner, name, _before_psycopg_statement)
+
+
+def _before_psycopg_statement(cursor: Any, sql: Any = "", *_: object) -> None:
+    if call := originating_call():
+        with suppress(Exception):  # psycopg reports a statement that it cannot compose.
+            sql = sql.as_bytes(cursor) if hasattr(sql, "as_bytes") else sql
+            if _WRITE.match(sql.decode("latin-1") if isinstance(sql, bytes) else sql):
+                call.note_driver_write(cursor.connection, "psycopg")
+
+
+@cache
+def _observe_asyncpg() -> None:
+    from asyncpg import Connection
+    from asyncpg.prepared_stmt import PreparedStatement
+
+    for name in ("execute", "executemany", "fetch", "fetchmany", "fetchrow", "fetchval"):
+        if hasattr(Connection, name):
+            precede(Connection, name, _before_asyncpg_statement)
+        if hasattr(PreparedStatement, name):
+            precede(PreparedStatement, name, lambda it, *_: _before_asyncpg_statement(it._connection, it._query))
+    for name in ("copy_to_table", "copy_records_to_table"):
+        precede(Connection, name, lambda db, *_: _before_asyncpg_statement(db, "COPY any FROM STDIN"))
+
+
+def _before_asyncpg_statement(db: Any, sql: object = "", *_: object) -> None:
+    if (call := originating_call()) and isinstance(sql, str) and _WRITE.match(sql):
+        call.note_driver_write(db, "asyncpg")
 
 
 @cache
@@ -43,12 +85,12 @@ def _observe_django() -> None:
 
 
 def _before_django_statement(cursor: Any, sql: object, *_: object) -> None:
-    if current_call() and isinstance(sql, str) and _WRITE.match(sql):
+    if originating_call() and isinstance(sql, str) and _WRITE.match(sql):
         _note_django_write(cursor.db)
 
 
 def _note_django_write(db: Any, *_: object) -> None:
-    if call := current_call():
+    if call := originating_call():
         call.note_write(db.connection, "Django", str(db.settings_dict["NAME"]))
 
 
@@ -61,7 +103,7 @@ def _listen_to_sqlalchemy() -> None:
 
 
 def _before_sqlalchemy_statement(connection: Any, cursor: Any, sql: str, *_: object) -> None:
-    if (call := current_call()) and _WRITE.match(sql):
+    if (call := originating_call()) and _WRITE.match(sql):
         call.note_write(connection.connection.driver_connection, "SQLAlchemy", str(connection.engine.url.database))
 
 
@@ -71,11 +113,18 @@ def _listen_to_sessions() -> None:
     from sqlalchemy.orm import Session
 
     event.listen(Session, "transient_to_pending", _on_added)
+    event.listen(Session, "after_transaction_create", _on_session_use)  # A closed session begins anew.
+
+
+def _on_session_use(session: Any, _: object) -> None:
+    if (call := originating_call()) and session is sync_db(call.db):
+        call.note_use()
 
 
 def _on_added(session: Any, instance: object) -> None:
     """An object that is added to another session and never flushed would be lost without a statement."""
-    if (call := current_call()) and session is not sync_db(call.db):
+    _on_session_use(session, instance)
+    if (call := originating_call()) and session is not sync_db(call.db):
         from sqlalchemy.exc import UnboundExecutionError
 
         try:

@@ -14,12 +14,13 @@ from typing import Any, TypeVar, get_args, get_origin, get_type_hints
 from opentelemetry import trace
 from pydantic import TypeAdapter
 
+from ._adapters import Django
 from ._calls import W3C, Call, running, warn_once
 from ._driver import Driver
 from ._events import Event, parsed_payload
 from ._frameworks import observe_frameworks
 from ._pools import protect_pools
-from ._tasks import on_own_loop, on_shared_loop
+from ._tasks import observe_coroutines, on_own_loop, on_shared_loop
 
 Handler = TypeVar("Handler", bound=Callable[[Event[Any]], object] | Callable[[Event[Any], Any], object])
 EVENT: TypeAdapter[Event[Any]] = TypeAdapter(Event[Any])
@@ -108,9 +109,17 @@ class Handlers:
         connection = (await driver.native()).db if driver else db
         thread = None if driver and driver.is_async else threading.get_ident()
         call = Call(
-            event.traceparent, driver.db if driver else db, connection, self._on_other_write, route.is_external, thread
+            name=f"{self.subscription}: seq {event.seq} of flow {event.flow_id!r}",
+            traceparent=event.traceparent,
+            db=driver.db if driver else db,
+            connection=connection,
+            on_other_write=self._on_other_write,
+            is_external=route.is_external,
+            blocked_thread=thread,
+            must_await_all=not thread or isinstance(driver, Django),  # Django's ORM writes without `db`.
         )
         observe_frameworks()
+        observe_coroutines()
         if thread:
             protect_pools()
         parent = W3C.extract({"traceparent": event.traceparent or ""})
@@ -166,4 +175,4 @@ class Handlers:
             return "Use the Worker or Webhooks of inorder.django"
         if library == "SQLAlchemy" and call.is_on_own_loop():
             return "Use AsyncWorker or receive_async, pass your async_sessionmaker as connect, and write through db"
-        return "Write through the handler's db; to get a session there, pass your sessionmaker as connect"
+        return "Write through the handler's db; to get your own kind of db, pass your sessionmaker or pool as connect"

@@ -1,22 +1,46 @@
-"""Keeps the tasks that an asynchronous handler starts within its transaction."""
+"""Keeps the tasks and coroutines that a handler starts within its transaction."""
 
 import asyncio
 import gc
 import re
 import traceback
+import warnings
 from collections.abc import Awaitable, Callable
 from contextvars import Context
-from functools import partial
+from functools import cache, partial
 from types import CoroutineType, FrameType, FunctionType, ModuleType
 from typing import Any
 
-from ._calls import Call, current_call
+from ._calls import Call, current_call, log, originating_call
+from ._hooks import precede
 from ._pools import OTHER_LOOP
 
 _TIMEOUT = 5
 _REFERENCES_DEPTH = 8
 _SHARED = (type, ModuleType, FrameType, Context, asyncio.AbstractEventLoop, asyncio.Future)  # These lead everywhere.
 _LEFT = "The handler returned, but left {} running; await or cancel its tasks"
+_NOT_AWAITED = "called {}() without await, so it never ran; await it"
+
+
+@cache
+def observe_coroutines() -> None:
+    # CPython calls this as soon as it drops a coroutine that has not started, whatever the warning filters are.
+    precede(warnings, "_warn_unawaited_coroutine", _on_dropped)
+    precede(vars(asyncio.tasks)["_GatheringFuture"], "__init__", _on_gather)
+
+
+def _on_gather(future: asyncio.Future[Any], *_: object) -> None:
+    if call := current_call():
+        call.gathers.append(future)
+
+
+def _on_dropped(coroutine: Any) -> None:
+    if call := originating_call():
+        message = _NOT_AWAITED.format(coroutine.__qualname__)
+        if not call.is_over and (call.must_await_all or _has(coroutine, call.db)):
+            call.mistake = call.mistake or RuntimeError(f"The handler {message}")
+        else:
+            log.error("%s %s", call.name, message)
 
 
 class _RecordingFactory:
@@ -28,9 +52,17 @@ class _RecordingFactory:
     def __call__(self, loop: asyncio.AbstractEventLoop, coroutine: Any, **options: Any) -> Any:
         create = partial(self._earlier, loop) if self._earlier else partial(asyncio.Task, loop=loop)
         task = create(coroutine, **options)
-        if call := current_call():
-            call.tasks.append(task)
+        if call := originating_call():
+            if not call.is_over:
+                call.tasks.append(task)
+            task.add_done_callback(lambda _: loop.call_soon(_log_late_error, call, task))  # after what awaits it
         return task
+
+
+def _log_late_error(call: Call, task: asyncio.Task[Any]) -> None:
+    if call.is_over and task._log_traceback:
+        message = "%s left a task that failed after its handler had returned, and is not retried; await the task"
+        log.error(message, call.name, exc_info=task.exception())
 
 
 def _record_tasks() -> None:
@@ -85,7 +117,7 @@ async def _finish(running: Callable[[], set[Any]]) -> None:
 
 
 def _raise_unnoticed(call: Call) -> None:
-    for task in call.tasks:
+    for task in (*call.tasks, *call.gathers):
         if task._log_traceback:  # asyncio has no public way to tell that an exception was never retrieved.
             task.result()
 
