@@ -26,7 +26,9 @@ def precede(owner: Any, name: str, check: Callable[..., Any]) -> None:
 def precede_exit(owner: Any, check: Callable[..., Any]) -> None:
     """Does the same for `__aexit__`. A block that is already open holds that function, so its code is replaced."""
     method = owner.__aexit__
-    if (code := method.__code__) is not _forward_exit.__code__:
+    if not inspect.isfunction(method) or method.__closure__:  # Such code cannot be replaced, so only later blocks are seen.
+        precede(owner, "__aexit__", check)
+    elif (code := method.__code__) is not _forward_exit.__code__:
         owner._inorder_exit = FunctionType(code, method.__globals__)
         precede(owner, "_inorder_exit", check)
         method.__code__ = _forward_exit.__code__
