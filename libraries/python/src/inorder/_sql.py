@@ -11,6 +11,8 @@ from ._errors import REFUSALS, InorderError
 
 # A commit evaluates this cursor, and fails with the message. Closing it or rolling back removes it.
 _NO_COMMIT = "DECLARE {} CURSOR WITH HOLD FOR SELECT concat('{}')::integer"
+# While this setting is on, a trigger of the consumer also refuses a commit after CLOSE ALL has removed the cursor.
+_SWITCH_GUARD = "DO $$ BEGIN EXECUTE $cursor${}$cursor$; SET LOCAL inorder.guard = '{}'; END $$"
 _ONLY_INORDER = "Only Inorder may commit. Return from the handler instead, and turn autocommit off"
 _REFUSED = "An append failed, so this transaction cannot commit. To carry on after a refusal, pass savepoint=True"
 ENDED = "The handler caught an SQL error or ended the transaction; use a savepoint"
@@ -56,7 +58,7 @@ async def forbid_commit(driver: Driver, message: str = _REFUSED) -> None:
 @asynccontextmanager
 async def guarded(driver: Driver) -> AsyncIterator[None]:
     """Within a transaction, refuses a commit during the block, and raises if the block has ended or aborted it."""
-    await query(driver, _NO_COMMIT.format("inorder_guard", _ONLY_INORDER))
+    await query(driver, _SWITCH_GUARD.format(_NO_COMMIT.format("inorder_guard", _ONLY_INORDER), "on"))
     try:
         yield
     except Exception as error:
@@ -64,7 +66,7 @@ async def guarded(driver: Driver) -> AsyncIterator[None]:
             raise RuntimeError(ENDED) from error
         raise
     try:
-        await query(driver, "CLOSE inorder_guard")
+        await query(driver, _SWITCH_GUARD.format("CLOSE inorder_guard", "off"))
     except Exception as error:
         if sqlstate(error) in (_ABORTED, _NO_CURSOR):
             raise RuntimeError(ENDED) from error
