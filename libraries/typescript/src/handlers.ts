@@ -59,10 +59,11 @@ export class Handlers<Db> {
     // An erasure must not count as handled by a function that was written for other events.
     const parts = event.kind.includes('.@') ? [] : event.kind.split('.');
     const patterns = [event.kind, ...parts.map((_, end) => [...parts.slice(0, end), '*'].join('.')).reverse()];
-    const routes = patterns.flatMap(pattern => this.routes.get(pattern) ?? []);
-    const handler = routes.map(route => route.get(event.schema) ?? route.get(ANY_VERSION)).find(Boolean);
+    // A version that nobody expects must not end at the empty handler of a wider kind.
+    const route = patterns.map(pattern => this.routes.get(pattern)).find(Boolean);
+    const handler = route?.get(event.schema) ?? route?.get(ANY_VERSION);
     if (!handler) {
-      const missing = routes.length > 0
+      const missing = route
         ? `version ${event.schema} of ${event.kind}; add one with { schema: ${event.schema} }`
         : `${event.kind}, only for ${[...this.routes.keys()].join(', ')}`;
       throw new Error(`Subscription ${this.subscription} has no handler for ${missing}`);

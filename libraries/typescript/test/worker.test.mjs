@@ -102,7 +102,7 @@ test('a handler runs in a child of the appending span', async t => {
   assert.deepEqual(parents, [{ traceId: 'a'.repeat(32), spanId: 'b'.repeat(16), traceFlags: 1, isRemote: true }]);
 });
 
-test('a handler gets the versions that it names, and another version fails', async t => {
+test('a handler gets the versions that it names, and another version fails despite a wildcard', async t => {
   const { name, worker, runUntil, failed, logged } = setUp(t);
   const type = `v${name}`;
   const versions = { 1: { type: 'object' }, 2: { type: 'object' }, 3: { type: 'object' } };
@@ -112,11 +112,12 @@ test('a handler gets the versions that it names, and another version fails', asy
   const handler = label => async event => seen.push(`${label} ${event.schema}`);
   worker.on(`${type}.a`, handler('old'), { schema: 1 }).on(`${type}.a`, handler('new'), { schema: [2] });
   worker.on(`${type}.b`, handler('any')).on(`${type}.b`, handler('third'), { schema: 3 });
+  worker.on(`${type}.*`, handler('wildcard'));
   for (const [kind, schema] of ['b1', 'b2', 'b2', 'b3', 'a1', 'a2', 'a3']) {
     await transaction(pool, db => append(db, name, `${type}.${kind}`, {}, { schema: Number(schema) }));
   }
 
-  await runUntil(() => failed('no handler for version 3'));
+  await runUntil(() => seen.length > 6 || failed('no handler for version 3'));
 
   assert.deepEqual(seen, ['any 1', 'any 2', 'any 2', 'third 3', 'old 1', 'new 2']);
   assert.equal(logged.filter(message => message.includes('names no version, and got version 2')).length, 1);
