@@ -3,12 +3,12 @@ import { select, type Joined } from './adapters.js';
 import { InvalidRequest } from './errors.js';
 import { compile, type Check } from './schemas.js';
 import { quoted } from './transaction.js';
+import { warnOnce } from './warnings.js';
 
 const CACHE_MS = 1000;
 const CACHE_SIZE = 1000;
 
 const cache = new Map<string, { expiry: number; definition: string; check: Check }>();
-const warnings = new Set<string>();
 
 /** Throws `InvalidRequest` if the payload violates its schema. */
 export async function checkPayload(
@@ -54,9 +54,6 @@ function checkOf(definition: string, outbox: string, kind: string, version: numb
 }
 
 function unchecked(cause: string): Check {
-  if (!warnings.has(cause)) {
-    process.emitWarning(`Inorder does not check payloads against their JSON Schema, so an invalid one would block its flow. ${cause}`);
-  }
-  warnings.add(cause);
+  warnOnce(`Inorder does not check payloads against their JSON Schema, so an invalid one would block its flow. ${cause}`);
   return () => undefined;
 }

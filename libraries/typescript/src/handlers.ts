@@ -3,6 +3,7 @@ import { asHandler } from './drivers.js';
 import type { Event, ReadOptions } from './events.js';
 import { decode } from './json.js';
 import { traced } from './tracing.js';
+import { onceEach } from './warnings.js';
 
 /** The event is handled when the promise resolves, and retried with backoff if it rejects. */
 export type Handler<Payload, Db> = (event: Event<Payload>, db: Db) => Promise<unknown>;
@@ -24,7 +25,7 @@ export class Handlers<Db> {
   protected readonly routes = new Map<string, Map<number, Handler<Record<string, unknown>, Db>>>();
   protected isExternal = false;
   protected isRunning = false;
-  readonly #warned = new Set<string>();
+  readonly #warnOnce = onceEach(message => this.warn(`${this.subscription}: ${message}`));
 
   constructor(readonly subscription: string, private readonly warn: (message: string) => void = console.error) {
     if (!/^[A-Za-z0-9][\w-]{0,63}$/.test(subscription)) {
@@ -88,10 +89,5 @@ export class Handlers<Db> {
         if (Array.isArray(result)) await Promise.all(result);
       });
     };
-  }
-
-  #warnOnce(message: string): void {
-    if (!this.#warned.has(message)) this.warn(`${this.subscription}: ${message}`);
-    this.#warned.add(message);
   }
 }

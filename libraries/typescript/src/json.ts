@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { types } from 'node:util';
 import { parse as parseExactly } from 'lossless-json';
 import { InvalidRequest } from './errors.js';
+import { warnOnce } from './warnings.js';
 
 /** Writes a `bigint` as a number. Refuses what JSON would turn into {} or null, such as a promise that was not awaited. */
 export function encode(payload: object): string {
@@ -19,7 +20,7 @@ export function encode(payload: object): string {
 }
 
 /** Parses JSON. An integer that is not safe as a number becomes a `bigint`, or else is rounded with a warning. */
-export function decode(json: string, bigint: boolean | undefined, warn = warnOnce): unknown {
+export function decode(json: string, bigint: boolean | undefined, warn = warnOfRead): unknown {
   if (!/\d{16}/.test(json)) return JSON.parse(json);
   return parseExactly(json, null, text => {
     if (!/^-?\d+(\.0+)?$/.test(text) || Number.isSafeInteger(Number(text))) return Number(text);
@@ -29,11 +30,8 @@ export function decode(json: string, bigint: boolean | undefined, warn = warnOnc
   });
 }
 
-let hasWarned = false;
-
-function warnOnce(problem: string): void {
-  if (!hasWarned) process.emitWarning(`Inorder's readEvents ${problem}`);
-  hasWarned = true;
+function warnOfRead(problem: string): void {
+  warnOnce(`Inorder's readEvents ${problem}`);
 }
 
 /** Returns undefined if the text is not JSON. */

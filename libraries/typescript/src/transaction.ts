@@ -3,6 +3,7 @@ import { Adapter, select, type Orm } from './adapters.js';
 import { codeOf, ENDED, RULE } from './errors.js';
 import { adapterOf } from './orms.js';
 import { handling } from './tracing.js';
+import { warnOnce } from './warnings.js';
 
 // A commit evaluates this cursor and fails, so only a commit that closes it first can mark events as handled.
 // Closing it fails if the work has rolled back or swallowed an SQL error.
@@ -74,14 +75,11 @@ export async function transaction<T>(
   }
 }
 
-let hasWarned = false;
-
 /** Only the stack shows that the caller is in a transaction of an ORM, on another connection. */
 function warnInsideOrm(): void {
   const frames = /at async \S*(Session\.transaction|_transactionWithCallback|EntityManager\.transaction) |[\\/]kysely[\\/]dist/;
-  if (hasWarned || handling.getStore() || !frames.test(new Error().stack ?? '')) return;
-  hasWarned = true;
-  process.emitWarning("Inorder's transaction(pool, ...) runs inside a transaction of an ORM, so its event commits "
+  if (handling.getStore() || !frames.test(new Error().stack ?? '')) return;
+  warnOnce("Inorder's transaction(pool, ...) runs inside a transaction of an ORM, so its event commits "
     + "even if the ORM's rows do not. Pass the ORM's tx to append instead");
 }
 
