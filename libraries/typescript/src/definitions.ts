@@ -1,6 +1,7 @@
 // Checks an append's payload against the flow type that the database has stored.
-import { select, type Joined } from './adapters.js';
-import { InvalidRequest } from './errors.js';
+import type { Joined } from './adapters.js';
+import { attempt } from './blocks.js';
+import { codeOf, InvalidRequest } from './errors.js';
 import { compile, type Check } from './schemas.js';
 import { quoted } from './transaction.js';
 import { warnOnce } from './warnings.js';
@@ -30,16 +31,11 @@ export async function checkPayload(
 }
 
 /** Without a digest, append_validated writes nothing and returns the definition. The append itself reports other errors. */
-async function readDefinition(transaction: Joined, outbox: string, kind: string): Promise<string | undefined> {
-  await select(transaction, `DO '${`BEGIN
-    PERFORM set_config('inorder.definition', ${quoted(outbox)}.append_validated('any', '${kind}', '', NULL, NULL, 1, NULL, NULL), true);
-  EXCEPTION
-    WHEN insufficient_privilege THEN PERFORM set_config('inorder.definition', 'denied', true);
-    WHEN OTHERS THEN
-      IF SQLSTATE !~ '^(IN|42|3F)' THEN RAISE; END IF;
-      PERFORM set_config('inorder.definition', '', true);
-  END`.replaceAll("'", "''")}'`);
-  return (await select(transaction, "SELECT current_setting('inorder.definition')"))[0]?.[0];
+function readDefinition(transaction: Joined, outbox: string, kind: string): Promise<string | null> {
+  return attempt(transaction, `result := ${quoted(outbox)}.append_validated('any', '${kind}', '', NULL, NULL, 1, NULL, NULL);`).catch(error => {
+    if (!/^(IN|42|3F)/.test(codeOf(error))) throw error;
+    return codeOf(error) === '42501' ? 'denied' : null;
+  });
 }
 
 function checkOf(definition: string, outbox: string, kind: string, version: number): Check {

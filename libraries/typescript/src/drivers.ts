@@ -4,9 +4,9 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { subscribe } from 'node:diagnostics_channel';
 import pg, { type Client, type PoolClient } from 'pg';
 import { ENDED, RULE } from './errors.js';
+import { reportedLate, type Activity } from './unawaited.js';
 
-export interface Connection {
-  isWaiting(): boolean;
+export interface Connection extends Activity {
   /** Ends the watching. With an error, it also closes the connection. */
   release(error?: Error): void;
 }
@@ -15,8 +15,8 @@ export interface Connection {
 export interface Lease {
   /** Is set at BEGIN, if the driver is a known one. */
   connection?: Connection;
-  /** Whether a handler is running, and what it is told of a write on another connection. */
-  handler?: { onWrite?: () => void };
+  /** The running handler's transaction object, and what the handler is told of a write on another connection. */
+  handler?: { db: object; onWrite?: () => void };
   hasEnded: boolean;
   /** Starts the time limit of a query, which may have its own. */
   restartTimer(limitMs?: number): void;
@@ -46,10 +46,14 @@ export function watched<T>(lease: Lease, work: () => T): T {
   return context.run({ lease }, work);
 }
 
-export async function asHandler(onWrite: (() => void) | undefined, handle: () => Promise<void>): Promise<void> {
+export function currentActivity(): Activity | undefined {
+  return context.getStore()?.lease.connection;
+}
+
+export async function asHandler(db: object, onWrite: (() => void) | undefined, handle: () => Promise<void>): Promise<void> {
   const lease = context.getStore()?.lease;
   if (!lease) return handle();
-  lease.handler = { onWrite };
+  lease.handler = { db, onWrite };
   await context.run({ lease, handler: lease.handler }, handle).finally(() => {
     lease.handler = undefined;
     lease.restartTimer();
@@ -98,7 +102,10 @@ function adopted(client: PoolClient, lease: Lease): Connection {
   const check = (query: Query): void => {
     if (client.release !== release) return;
     const { lease: caller, handler } = context.getStore() ?? {};
-    if (caller === lease && handler && (lease.hasEnded || client.getTransactionStatus?.() === 'I')) throw new Error(ENDED);
+    if (caller === lease && handler && (lease.hasEnded || client.getTransactionStatus?.() === 'I')) {
+      throw reportedLate(handler.db, new Error(ENDED));
+    }
+    if (lease.connection) lease.connection.queries++;
     const { query_timeout, submit } = Object(query);
     // A cursor stays open while its rows are processed.
     lease.restartTimer(submit ? 0 : query_timeout || Reflect.get(client, 'connectionParameters').query_timeout || undefined);
@@ -107,6 +114,7 @@ function adopted(client: PoolClient, lease: Lease): Connection {
   connection.on('errorMessage', failed);
   leasedClients.set(client, { lease, check });
   return {
+    queries: 0,
     isWaiting: () => !Reflect.get(client, 'readyForQuery'),
     release(error) {
       connection.off('errorMessage', failed);
@@ -145,7 +153,7 @@ function watchPostgresJs(): void {
     const running = new Set<Trace>();
     transactions.set(lease, { trace, running });
     lease.connection = {
-      isWaiting: () => [...running].some(query => query.connection === trace.connection), release: () => undefined,
+      queries: 0, isWaiting: () => [...running].some(query => query.connection === trace.connection), release: () => undefined,
     };
   });
   on('query:start', query => {
@@ -157,6 +165,7 @@ function watchPostgresJs(): void {
     endings.set(query, () => {
       transaction?.running.delete(query);
       if (query.connection !== transaction?.trace.connection) context.run(store, reporterOf, query.query)?.();
+      else if (store.lease.connection) store.lease.connection.queries++;
     });
   });
   on('query:asyncStart', query => endings.get(query)?.());

@@ -39,6 +39,7 @@ export const REFUSALS: Record<string, typeof Refused> = {
 };
 
 export const RULE = 'Only Inorder may end this transaction. Return to commit, or throw to roll back';
+export const AWAIT = 'Await every query and every async helper, for example with for...of or Promise.all in place of forEach';
 export const ENDED = `The transaction has ended. ${RULE}, and await every query`;
 
 const START = 'Start a current Inorder node once on this database, or name the schema that it uses. '
@@ -52,6 +53,13 @@ export function translated(cause: unknown): unknown {
   const { code = '', message } = unwrapped(cause);
   if (/^IN\d{3}$/.test(code)) return new (REFUSALS[code.slice(2)] ?? Refused)(message, { cause });
   return REMEDIES[code] ? new InorderError(`${message}. ${REMEDIES[code]}`, { cause }) : cause;
+}
+
+/** Returns whether an ORM has refused a query because its transaction had ended. Prisma's time limit has its own message. */
+export function isAfterEnd(error: unknown): boolean {
+  const text = `${Object(error).message} ${Object(error).cause?.message}`;
+  return !(error instanceof Refused) && !/^(\d|P0)/.test(codeOf(error)) && !text.includes('expired')
+    && /has ended|already (closed|complete|released|committed|rolled)|called on this transaction/i.test(text);
 }
 
 export function codeOf(error: unknown): string {

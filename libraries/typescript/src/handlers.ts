@@ -1,8 +1,10 @@
 import { types } from 'node:util';
 import { asHandler } from './drivers.js';
+import { AWAIT } from './errors.js';
 import type { Event, ReadOptions } from './events.js';
 import { decode } from './json.js';
-import { traced } from './tracing.js';
+import { handling, traced } from './tracing.js';
+import { assertFinished, watches } from './unawaited.js';
 import { onceEach } from './warnings.js';
 
 /** The event is handled when the promise resolves, and retried with backoff if it rejects. */
@@ -19,15 +21,19 @@ export interface HandlerOptions<Payload> extends ReadOptions {
 
 const ANY_VERSION = 0;
 
+export function logToConsole(message: string, ...error: [unknown?]): void {
+  console.error('%s', message, ...error);
+}
+
 /** The handlers of one subscription. */
 export class Handlers<Db> {
   /** The handlers by kind, and then by version. */
   protected readonly routes = new Map<string, Map<number, Handler<Record<string, unknown>, Db>>>();
   protected isExternal = false;
   protected isRunning = false;
-  readonly #warnOnce = onceEach(message => this.warn(`${this.subscription}: ${message}`));
+  readonly #warnOnce = onceEach(message => this.log(`${this.subscription}: ${message}`));
 
-  constructor(readonly subscription: string, private readonly warn: (message: string) => void = console.error) {
+  constructor(readonly subscription: string, private readonly log: (message: string, error?: unknown) => void = logToConsole) {
     if (!/^[A-Za-z0-9][\w-]{0,63}$/.test(subscription)) {
       throw new TypeError('The subscription\'s name must have 1 to 64 letters, digits, _ or -');
     }
@@ -70,6 +76,15 @@ export class Handlers<Db> {
       throw new Error(`Subscription ${this.subscription} has no handler for ${missing}`);
     }
     await traced(this.subscription, event, () => handler(event, db));
+    const watch = watches.get(Object(db));
+    if (!watch) return;
+    const logOnce = onceEach(this.log);
+    watch.onLate = error => {
+      // The events of a batch share their transaction.
+      const { seq, flowId } = handling.getStore() ?? event;
+      logOnce(`${this.subscription}: the handler of seq ${seq} of flow ${JSON.stringify(flowId)} ran a query after it had returned, `
+        + `so that write is lost unless the event has failed. ${AWAIT}`, error);
+    };
   }
 
   #prepared<Payload>(
@@ -83,10 +98,11 @@ export class Handlers<Db> {
       const payload = decode(event.json, bigint, warn);
       const onWrite = (): void => warn('wrote on another connection, so that write is repeated with every attempt. '
         + 'Write through the handler\'s second argument, or pass { external: true } if the write is idempotent');
-      await asHandler(external ? undefined : onWrite, async () => {
+      await asHandler(Object(db), external ? undefined : onWrite, async () => {
         const result = await handler({ ...event, payload: parse ? await parse(payload) : payload as Payload }, db);
         if (types.isGeneratorObject(result)) throw new TypeError(`The handler of ${event.kind} is a generator`);
         if (Array.isArray(result)) await Promise.all(result);
+        await assertFinished(Object(db));
       });
     };
   }

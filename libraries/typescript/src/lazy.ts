@@ -1,5 +1,7 @@
 // The queries of most ORMs run only when they are awaited, so a forgotten await would lose a write without an error.
 import { types } from 'node:util';
+import { ENDED } from './errors.js';
+import { reportedLate, watches } from './unawaited.js';
 
 /** A query builder, with those that were derived from it. */
 interface Chain {
@@ -12,11 +14,19 @@ interface Chain {
 const WRITE = /^(insert|update|del|upsert|merge|increment|decrement|truncate|create(Many\w*)?$|\$executeRaw)/;
 /** A fragment such as `updated_at` is not one. */
 const STATEMENT = /^\s*(insert|update|delete|merge|truncate)\s/i;
+const HARMLESS = /^(is[A-Z]|to[A-Z]|Symbol\(|cancel$|off$|removeListener$)/;
 
-/** Gives `work` a view of the transaction, and throws if it has built a write there and not run it. */
+/** Gives `work` a view of the transaction, and throws if it has built a write there and not run it. Later queries are reported. */
 export async function runningEveryWrite(db: object, work: (db: object) => Promise<void>): Promise<void> {
   const writes = new Set<Chain>();
-  const called = (result: unknown, name: string, write: RegExp, chain: Chain = {}): unknown => {
+  let hasEnded = false;
+  const called = (call: () => unknown, name: string, write: RegExp, chain: Chain = {}): unknown => {
+    // The ORM refuses the query itself, with an error that does not name the cause.
+    if (hasEnded && !HARMLESS.test(name)) reportedLate(view, new Error(ENDED));
+    // A loop that leaves a cursor early does not wait for it to close.
+    if (/^(cursor|stream)$/.test(name)) Object.assign(watches.get(view) ?? {}, { mayQueue: true });
+    const result = call();
+    if (/^(get\w*|with)Repository$/.test(name)) return followed(result as object);
     // A prepared statement may be run for each of no items.
     chain.isUsed ||= !isBuilder(result) || name === 'prepare';
     if (!isBuilder(result)) return result;
@@ -26,19 +36,24 @@ export async function runningEveryWrite(db: object, work: (db: object) => Promis
   const followed = (target: object, chain?: Chain): object => new Proxy(target, {
     // Knex's transaction is a function of a table, and that of postgres.js is a template tag.
     apply: (call, self, parameters) =>
-      called(Reflect.apply(call as () => unknown, self, parameters), parameters[0]?.raw?.[0] ?? '', STATEMENT),
-    get(_, key, view) {
+      called(() => Reflect.apply(call as () => unknown, self, parameters), parameters[0]?.raw?.[0] ?? '', STATEMENT),
+    get(_, key, proxy) {
       const member = Reflect.get(target, key);
       if (typeof member === 'function' && key !== 'constructor') {
         // A model's extensions write through `this`. Other objects may have private fields, which a proxy lacks.
-        const self = isPrismaModel(target) ? view : target;
-        return new Proxy(member, { apply: (call, _, parameters) => called(Reflect.apply(call, self, parameters), String(key), WRITE, chain) });
+        const self = isPrismaModel(target) ? proxy : target;
+        return new Proxy(member, {
+          apply: (call, _, parameters) => called(() => Reflect.apply(call, self, parameters), String(key), WRITE, chain),
+        });
       }
+      // This is all that Knex's transacting(trx) does with it.
+      if (hasEnded && key === 'client') reportedLate(view, new Error(ENDED));
       if (chain && member !== undefined) chain.isUsed = true;
       return !chain && isPrismaModel(member) ? followed(member) : member;
     },
   });
-  await work(followed(db));
+  const view = followed(db);
+  await work(view).finally(() => (hasEnded = true));
   const forgotten = [...writes].find(chain => !chain.isUsed);
   if (forgotten) throw new Error(`A handler built a write (${forgotten.write}) that never ran. Await it, or its execute()`);
 }

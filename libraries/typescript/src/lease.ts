@@ -1,6 +1,6 @@
 import type { Adapter } from './adapters.js';
 import { watched, type Lease } from './drivers.js';
-import { appended } from './transaction.js';
+import { appended } from './unawaited.js';
 
 interface Limits {
   /** How long it may take to get a connection and begin. 0 is no limit. */

@@ -1,7 +1,7 @@
 /* eslint-disable @typescript-eslint/no-explicit-any -- No ORM is a dependency, so their objects have no types here. */
 import { types } from 'node:util';
+import { endOf } from './commits.js';
 import { codeOf, ENDED } from './errors.js';
-import { runningEveryWrite } from './lazy.js';
 
 type Work = (db: any) => Promise<void>;
 
@@ -73,22 +73,16 @@ export function adapterOf(root: any) {
     throw new TypeError('Inorder runs in a transaction of pg, @prisma/client, Drizzle, Kysely, Knex, TypeORM or postgres.js. '
       + 'For another ORM, write an Adapter, as docs/develop/typescript-orms.md shows');
   }
-  const loan = loanOf(root);
+  const hasEnded = endOf(root);
   return {
-    transaction: (work: Work) => orm.transaction(root, db => runningEveryWrite(db, work)),
+    transaction: (work: Work) => orm.transaction(root, work),
     reset: (db?: any) => orm.reset?.(root, db),
     async query(db: any, sql: string, values: string[]): Promise<object[]> {
-      if (loanOf(root) !== loan) throw new Error('The transaction has ended, and another one has its connection. Await every append');
+      if (db === root && hasEnded()) throw new Error('The transaction has ended, and another one may have its connection');
       const result = await orm.query(db, sql, values);
       return result?.rows ?? result;
     },
   };
-}
-
-/** A pg.Pool makes a new `release` whenever it lends a client. The client and Drizzle's tx stay usable after that. */
-function loanOf(db: any): unknown {
-  const client = db.session?.client ?? db;
-  return client.getTransactionStatus && client.release;
 }
 
 /**

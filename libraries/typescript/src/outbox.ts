@@ -1,12 +1,15 @@
 import { joined, select, type Database, type Joined } from './adapters.js';
+import { attempt, Failure, raisedAgain } from './blocks.js';
+import { aheadOfCommit } from './commits.js';
 import { checkPayload } from './definitions.js';
-import { codeOf, translated } from './errors.js';
+import { codeOf, isAfterEnd, Refused, translated } from './errors.js';
 import {
   checkedEvent, checkedId, recorded, type AppendOptions, type Flow, type ReadOptions, type RecordedEvent, type WireEvent,
 } from './events.js';
 import { decode } from './json.js';
 import { currentTraceparent } from './tracing.js';
-import { appended, failure, quoted } from './transaction.js';
+import { failure, quoted } from './transaction.js';
+import { appended, reportedLate } from './unawaited.js';
 
 interface Schema {
   /** The producer's schema. Default: `outbox`. */
@@ -20,35 +23,22 @@ interface SqlOptions extends AppendOptions, Schema {
 
 type Request = ReturnType<typeof checkedEvent> & { kind: string };
 
+const UNFINISHED = failure('An append has not finished, so this transaction cannot commit. Always await append');
 // The first row carries the request. A commit evaluates the second and fails: at once outside a transaction.
-const OPEN = `DECLARE inorder_append NO SCROLL CURSOR WITH HOLD FOR SELECT $1::text UNION ALL
-  SELECT ${failure('An append has not finished, so this transaction cannot commit. Await it')}::text`;
-const REFUSED = failure('A refusal of append was caught, so this transaction cannot commit. '
-  + 'Let the error roll it back, or pass savepoint: true to append');
+const OPEN = `DECLARE inorder_append NO SCROLL CURSOR WITH HOLD FOR SELECT $1::text UNION ALL SELECT ${UNFINISHED}::text`;
+const REFUSED = failure('A refusal or an error of append was caught, so this transaction cannot commit. '
+  + 'Let the error roll it back, or pass savepoint: true to carry on after a refusal');
 const INVALID_TEXT = '22P02';
 const OUTSIDE = 'append must run in a transaction, and not on a pool or the root object of an ORM. Pass it the object that '
-  + "your row is written through: the tx of your ORM's transaction, a handler's db, or that of transaction(pool, db => ...)";
+  + "your row is written through: the tx of your ORM's transaction, a handler's db, or that of transaction(pool, db => ...). "
+  + 'Always await append before that ends';
+const LATE = 'The transaction has ended before its append, so the event may be missing. Always await append inside its transaction';
+/** The classes of SQLSTATE that a retry does not cure. */
+const PERMANENT = /^(IN|22|42|3F)/;
 
 let refusals = 0;
-
-/**
- * The inner block is a savepoint within one statement. Between SAVEPOINT and ROLLBACK TO, a concurrent query of the
- * application could run and be undone. DO has no parameters or result, so it uses the cursor and a local setting.
- */
-function appendStatement(outbox: string): string {
-  return `DO '${`DECLARE requests refcursor := 'inorder_append'; request jsonb; result text; BEGIN
-    BEGIN
-      FETCH requests INTO request;
-      result := ${quoted(outbox)}.append(request->>'flowId', request->>'kind', request->>'json', request->>'eventId',
-        (request->>'expectedSeq')::bigint, (request->>'schema')::integer, request->>'traceparent');
-      CLOSE requests;
-    EXCEPTION WHEN OTHERS THEN
-      result := json_build_object('code', SQLSTATE, 'message', SQLERRM);
-      IF SQLSTATE !~ '^(IN|22|42|3F)' THEN RAISE; END IF;
-    END;
-    PERFORM set_config('inorder.appended', result, true);
-  END`.replaceAll("'", "''")}'`;
-}
+/** The transactions in which appends wait for their turn. */
+const queued = new WeakSet<object>();
 
 /** Appends an event if the transaction commits, and returns its seq. After `Refused`, roll the transaction back. */
 export async function append(
@@ -56,39 +46,62 @@ export async function append(
   { outbox = 'outbox', savepoint, ...options }: SqlOptions = {},
 ): Promise<number> {
   const transaction = joined(db);
-  const refuse = async (error: unknown): Promise<never> => {
-    // This fails only if nothing can commit anyway. The rollback of an enclosing savepoint removes the cursor.
-    if (!savepoint) await select(transaction, `DECLARE inorder_refused_${++refusals} CURSOR WITH HOLD FOR SELECT ${REFUSED}`).catch(ignore);
-    throw error;
-  };
-  let request: Request;
+  let request: Request | undefined;
+  let invalid: unknown;
   try {
     request = { ...checkedEvent(flowId, payload, options), kind, traceparent: options.traceparent ?? currentTraceparent() };
   } catch (error) {
-    return inTurn(transaction, () => refuse(error));
+    invalid = error;
   }
+  // The rollback of an enclosing savepoint removes the cursor.
+  const forbidCommit = async (isRefusal: boolean): Promise<unknown> =>
+    (savepoint && isRefusal) || guard(transaction, `DECLARE inorder_refused_${++refusals} CURSOR WITH HOLD FOR SELECT ${REFUSED}`);
   return inTurn(transaction, async () => {
-    await select(transaction, OPEN, [JSON.stringify(request)]).catch((cause: unknown) => {
-      throw codeOf(cause) === INVALID_TEXT ? new Error(OUTSIDE, { cause }) : cause;
+    if (!request) {
+      await forbidCommit(true).catch(ignore);
+      throw invalid;
+    }
+    await guard(transaction, OPEN, [JSON.stringify(request)]).catch((cause: unknown) => {
+      throw codeOf(cause) === INVALID_TEXT ? reportedLate(transaction.db, new Error(OUTSIDE, { cause })) : cause;
     });
-    return write(transaction, outbox, request).catch(error =>
-      refuse(translated(error)).finally(() => select(transaction, 'CLOSE inorder_append').catch(ignore)));
+    return write(transaction, outbox, request).catch(async (error: unknown) => {
+      const isRefusal = error instanceof Refused || (error instanceof Failure && PERMANENT.test(codeOf(error)));
+      // These fail only if nothing can commit anyway.
+      await forbidCommit(isRefusal).then(() => select(transaction, 'CLOSE inorder_append')).catch(ignore);
+      throw error instanceof Failure && !isRefusal ? await raisedAgain(transaction).catch(() => error) : translated(error);
+    });
+  }).catch((cause: unknown) => {
+    throw isAfterEnd(cause) ? reportedLate(transaction.db, new Error(LATE, { cause })) : cause;
   });
 }
 
-/** Every append passes through here, in a transaction. What this throws counts as a refusal. */
+/** Every append passes through here, in a transaction. DO has no parameters, so it reads the request from the cursor. */
 async function write(transaction: Joined, outbox: string, request: Request): Promise<number> {
   await checkPayload(transaction, outbox, request);
-  await select(transaction, appendStatement(outbox));
-  const [[text = ''] = []] = await select(transaction, "SELECT current_setting('inorder.appended')");
-  const result = JSON.parse(text);
-  if (typeof result === 'number') return result;
-  throw Object.assign(new Error(result.message), { code: result.code });
+  return Number(await attempt(transaction, `DECLARE requests refcursor := 'inorder_append'; request jsonb; BEGIN
+    FETCH requests INTO request;
+    result := ${quoted(outbox)}.append(request->>'flowId', request->>'kind', request->>'json', request->>'eventId',
+      (request->>'expectedSeq')::bigint, (request->>'schema')::integer, request->>'traceparent');
+    CLOSE requests;
+  END;`));
+}
+
+/** Declares a cursor that fails the commit. */
+function guard(transaction: Joined, declare: string, values?: string[]): Promise<unknown> {
+  return aheadOfCommit(transaction.db, select(transaction, declare, values));
 }
 
 /** Runs the appends of one transaction in the order of their calls. The first starts at once, ahead of any COMMIT. */
-function inTurn<T>({ db }: Joined, step: () => Promise<T>): Promise<T> {
-  const result = appended.get(db)?.then(step) ?? step();
+function inTurn<T>(transaction: Joined, step: () => Promise<T>): Promise<T> {
+  const { db } = transaction;
+  const previous = appended.get(db);
+  if (previous && !queued.has(db)) {
+    // Between two appends, neither has its cursor open.
+    queued.add(db);
+    guard(transaction, `DECLARE inorder_queued CURSOR WITH HOLD FOR SELECT ${UNFINISHED}`).catch(ignore);
+  }
+  const result: Promise<T> = (previous?.then(step) ?? step())
+    .finally(() => appended.get(db) === end && queued.delete(db) && select(transaction, 'CLOSE inorder_queued').catch(ignore));
   const forget = (): void => void (appended.get(db) === end && appended.set(db, undefined));
   const end: Promise<void> = result.then(forget, forget);
   appended.set(db, end);

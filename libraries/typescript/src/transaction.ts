@@ -1,18 +1,19 @@
 import type { Pool, PoolClient } from 'pg';
 import { Adapter, select, type Orm } from './adapters.js';
+import { currentActivity } from './drivers.js';
 import { codeOf, ENDED, RULE } from './errors.js';
+import { runningEveryWrite } from './lazy.js';
 import { adapterOf } from './orms.js';
 import { handling } from './tracing.js';
+import { appended, assertFinished, logLate, reportedLate, watches, type Watch } from './unawaited.js';
 import { warnOnce } from './warnings.js';
 
 // A commit evaluates this cursor and fails, so only a commit that closes it first can mark events as handled.
 // Closing it fails if the work has rolled back or swallowed an SQL error.
 const GUARD = `DECLARE inorder_guard CURSOR WITH HOLD FOR SELECT ${failure(RULE)}`;
 const CLOSE = 'CLOSE inorder_guard';
+const FLUSH = 'SELECT 1';
 const CAUGHT = 'An SQL error was caught or not awaited, or the transaction was ended; use a savepoint';
-
-/** The transactions that have appended an event, each with the end of its last append if that is still running. */
-export const appended = new WeakMap<object, Promise<void> | undefined>();
 
 /** Returns an SQL expression that fails with this message when it is evaluated. */
 export function failure(message: string): string {
@@ -29,9 +30,16 @@ export function guarded<Db>(root: Pool | Orm): Adapter<Db> {
       if ('totalCount' in root) return transaction(root, db => work(db as Db));
       let isClosed = false;
       await orm.transaction(async db => {
-        await select(adapter.join(db), GUARD);
-        await work(db);
-        await select(adapter.join(db), CLOSE).catch(explain);
+        const run = (sql: string): Promise<unknown> => select(adapter.join(db), sql).catch(explain);
+        await run(GUARD);
+        const watch: Watch = { activity: currentActivity(), flush: () => run(FLUSH) };
+        const watchedWork = (view: Db): Promise<void> => {
+          watches.set(Object(view), watch);
+          return work(view);
+        };
+        await (root instanceof Adapter ? watchedWork(db) : runningEveryWrite(db as object, view => watchedWork(view as Db)));
+        await run(CLOSE);
+        if (watch.wasLate) throw new Error(ENDED);
         isClosed = true;
       });
       // Knex resolves after trx.rollback().
@@ -58,10 +66,12 @@ export async function transaction<T>(
   // Without a listener, a lost connection would end the process. The next query reports it.
   const broken = (): void => void (isBroken = true);
   client.on('error', broken);
-  const { db, end } = fenced(client);
+  const { db, watch, end } = fenced(client);
   try {
     await client.query(`BEGIN ${isolation ? `ISOLATION LEVEL ${isolation}` : ''}; ${GUARD}`);
-    const result = await Promise.resolve(db).then(work).finally(() => appended.get(db)).finally(end);
+    const result = await Promise.resolve(db).then(work).then(value => assertFinished(db).then(() => value))
+      .finally(() => appended.get(db)).finally(end);
+    watch.onLate ??= logLate;
     if (appended.has(db)) warnInsideOrm();
     await client.query(`${CLOSE}; COMMIT`).catch(explain);
     if (appended.has(db)) await client.query('NOTIFY inorder_outbox').catch(broken);
@@ -84,14 +94,17 @@ function warnInsideOrm(): void {
 }
 
 /** Returns a view of the client that refuses queries which would run outside its transaction. */
-function fenced(client: PoolClient): { db: PoolClient; end: () => void } {
+function fenced(client: PoolClient): { db: PoolClient; watch: Watch; end: () => void } {
   let hasEnded = false;
+  const activity = { queries: 0, isWaiting: () => Reflect.get(client, 'readyForQuery') === false };
+  const watch: Watch = { activity, flush: () => client.query(FLUSH).catch(explain), mayQueue: true };
   const query = (...parameters: unknown[]): unknown => {
     if (hasEnded || client.getTransactionStatus() === 'I') {
       const event = handling.getStore();
       const name = event ? ` of seq ${event.seq} of flow ${event.flowId}` : '';
-      throw new Error(`The transaction${name} has ended. ${RULE}, and await every query`);
+      throw reportedLate(db, new Error(`The transaction${name} has ended. ${RULE}, and await every query`));
     }
+    activity.queries++;
     const result: unknown = Reflect.apply(client.query, client, parameters);
     // pg reports an error before it learns the new status.
     if (result instanceof Promise) result.catch(error => void (hasEnded ||= String(error).includes(RULE)));
@@ -99,7 +112,8 @@ function fenced(client: PoolClient): { db: PoolClient; end: () => void } {
   };
   const own: Record<PropertyKey, unknown> = { query, release: () => undefined };
   const db = new Proxy(client, { get: (target, key) => (Object.hasOwn(own, key) ? own[key] : Reflect.get(target, key)) });
-  return { db, end: () => void (hasEnded = true) };
+  watches.set(db, watch);
+  return { db, watch, end: () => void (hasEnded = true) };
 }
 
 export function quoted(schema: string): string {

@@ -6,9 +6,10 @@ import { select, type Adapter, type Orm, type TransactionOf } from './adapters.j
 import { watchDrivers } from './drivers.js';
 import { codeOf, describe, translated } from './errors.js';
 import { received, type Event } from './events.js';
-import { Handlers } from './handlers.js';
+import { Handlers, logToConsole } from './handlers.js';
 import { leased } from './lease.js';
-import { appended, guarded, quoted } from './transaction.js';
+import { guarded, quoted } from './transaction.js';
+import { appended } from './unawaited.js';
 
 export interface WorkerOptions {
   /** Transactions at a time, each with a connection: 1 to 256. Default: 1. */
@@ -29,7 +30,7 @@ export interface WorkerOptions {
 
 const DEFAULTS: Required<WorkerOptions> = {
   concurrency: 1, batchSize: 1, pollIntervalMs: 500, shutdownTimeoutMs: 20_000, start: 'beginning', inbox: 'inbox',
-  log: (message, ...error) => console.error('%s', message, ...error),
+  log: logToConsole,
 };
 const LIMITS = { concurrency: 256, batchSize: 1000, pollIntervalMs: 3_600_000, shutdownTimeoutMs: 3_600_000 };
 
@@ -60,7 +61,7 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
 
   /** The worker opens its own connections. With `orm`, handlers run in that ORM's transactions, on its connections. */
   constructor(database: string | ClientConfig, subscription: string, { orm, ...options }: WorkerOptions & { orm?: Source } = {}) {
-    super(subscription, message => this.#options.log(message));
+    super(subscription, (...parts) => this.#options.log(...parts));
     if (!database || ['connect', 'transaction', '$transaction', 'begin'].some(method => method in Object(database))) {
       throw new TypeError('Pass a PostgreSQL URL, or the settings of a pg.Client. An ORM goes in the option orm');
     }

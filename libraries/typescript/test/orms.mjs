@@ -30,7 +30,7 @@ export const ORMS = {
     return {
       root,
       orm: undefined,
-      transaction: work => transaction(root, work),
+      transaction: (work, isolation) => transaction(root, work, isolation),
       nested: (db, work) => inSavepoint(sql => db.query(sql), () => work(db)),
       insert: (db, { subscription, source, flowId, seq, body }) => db.query(
         'INSERT INTO handled (subscription, source, flow_id, seq, body) VALUES ($1, $2, $3, $4, $5)', [subscription, source, flowId, seq, body]),

@@ -3,34 +3,11 @@ import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { after, before, describe, test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
-import { inspect } from 'node:util';
 import { drizzle } from 'drizzle-orm/node-postgres';
-import { append, Conflict, InvalidRequest, InvalidTransition, readEvents, readFlow, Stale, transaction, Webhooks, Worker } from 'inorder';
+import { append, Conflict, InvalidRequest, InvalidTransition, readEvents, readFlow, Stale, transaction, Webhooks } from 'inorder';
 import pg from 'pg';
 import { open, ORMS } from './orms.mjs';
-import { DATABASE_URL, eventually, newName, pool, SECRET, signed } from './support.mjs';
-
-const ignore = () => undefined;
-const says = pattern => error => pattern.test(inspect(error, { depth: 5 }));
-
-function setUp(t) {
-  const flow = newName(t);
-  const logged = [];
-  return {
-    flow, logged, kind: `job.${flow}`,
-    row: body => ({ subscription: flow, source: 'app', flowId: flow, seq: 0, body }),
-    rows: async () => (await pool.query('SELECT body FROM handled WHERE flow_id = $1 ORDER BY body', [flow])).rows.map(row => row.body),
-    seqs: async () => (await readEvents(pool, flow)).map(event => event.seq),
-    add: (id = flow) => transaction(pool, db => append(db, id, `job.${flow}`)),
-    start(orm, handler, { database = DATABASE_URL, ...options } = {}) {
-      const log = (...parts) => logged.push(inspect(parts, { depth: 5, breakLength: Infinity }));
-      const worker = new Worker(database, flow, { orm, log, pollIntervalMs: 20, ...options }).on(`job.${flow}`, handler);
-      worker.start();
-      t.after(() => worker.close());
-      return worker;
-    },
-  };
-}
+import { DATABASE_URL, eventually, ignore, newName, pool, says, SECRET, setUp, signed } from './support.mjs';
 
 /** Forwards to PostgreSQL. After `lose`, it has ended its sessions and keeps the clients' sockets open. */
 async function startProxy(t) {
@@ -337,7 +314,7 @@ describe('appends that are not awaited stay out of the next transactions on thei
 
       await Promise.all([assert.rejects(forgetful, says(/An append has not finished/)), ...others]);
 
-      assert.match((await appends).at(-1).reason.message, /Await every append/);
+      assert.match((await appends).at(-1).reason.message, /await append/);
       assert.deepEqual([await rows(), await seqs()], [[...'abc'], []]);
     });
   }

@@ -5,6 +5,8 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { after } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
+import { inspect } from 'node:util';
+import { append, readEvents, transaction, Worker } from 'inorder';
 import pg from 'pg';
 import { Webhook } from 'standardwebhooks';
 
@@ -30,6 +32,29 @@ export async function eventually(condition, timeoutMs = 120_000) {
     if (result) return result;
     assert.ok(performance.now() < deadline, String(condition));
   }
+}
+
+export const ignore = () => undefined;
+export const says = pattern => error => pattern.test(inspect(error, { depth: 5 }));
+
+/** Gives a test its own flow, rows and worker. */
+export function setUp(t) {
+  const flow = newName(t);
+  const logged = [];
+  return {
+    flow, logged, kind: `job.${flow}`,
+    row: body => ({ subscription: flow, source: 'app', flowId: flow, seq: 0, body }),
+    rows: async () => (await pool.query('SELECT body FROM handled WHERE flow_id = $1 ORDER BY body', [flow])).rows.map(row => row.body),
+    seqs: async () => (await readEvents(pool, flow)).map(event => event.seq),
+    add: (id = flow) => transaction(pool, db => append(db, id, `job.${flow}`)),
+    start(orm, handler, { database = DATABASE_URL, ...options } = {}) {
+      const log = (...parts) => logged.push(inspect(parts, { depth: 5, breakLength: Infinity }));
+      const worker = new Worker(database, flow, { orm, log, pollIntervalMs: 20, ...options }).on(`job.${flow}`, handler);
+      worker.start();
+      t.after(() => worker.close());
+      return worker;
+    },
+  };
 }
 
 export async function serve(test, listener) {

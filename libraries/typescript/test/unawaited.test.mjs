@@ -1,0 +1,259 @@
+// What happens to work that is not awaited, and to errors that are caught, in each ORM.
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { after, before, describe, test } from 'node:test';
+import { inspect } from 'node:util';
+import { append, transaction, Webhooks } from 'inorder';
+import pg from 'pg';
+import { open, ORMS } from './orms.mjs';
+import { DATABASE_URL, eventually, ignore, pool, says, SECRET, setUp, signed } from './support.mjs';
+
+const AWAIT = /Await every query.*for\.\.\.of or Promise\.all/;
+
+/** Returns a function that gives what has been written with console.error. */
+function captureErrors(t) {
+  const { mock } = t.mock.method(console, 'error', ignore);
+  return () => inspect(mock.calls.map(call => call.arguments), { depth: 5, breakLength: Infinity });
+}
+
+function gate() {
+  let open;
+  return Object.assign(new Promise(resolve => (open = resolve)), { open });
+}
+
+for (const name of Object.keys(ORMS)) {
+  describe(name, () => {
+    let orm;
+    before(async () => (orm = await open(name, DATABASE_URL)));
+    after(() => orm.close());
+
+    const forEachAsync = row => async (event, tx) => ['a', 'b'].forEach(async item => {
+      for (const step of [1, 2, 3]) await orm.insert(tx, row(item + step));
+    });
+
+    for (const batchSize of [1, 2]) {
+      test(`forEach(async ...) fails the event in a batch of ${batchSize}`, async t => {
+        const { row, rows, add, start, logged } = setUp(t);
+        await add();
+        await add();
+        const worker = start(orm.orm, forEachAsync(row), { batchSize });
+        await eventually(async () => logged.join().includes('failed') || (await rows()).length);
+        await worker.close();
+        assert.deepEqual(await rows(), []);
+        assert.match(logged.join(), AWAIT);
+      });
+    }
+
+    test('forEach(async ...) fails a webhook', async t => {
+      const { flow, row, rows } = setUp(t);
+      const webhooks = new Webhooks(orm.orm ?? orm.root, flow, { secrets: SECRET }).on('*', forEachAsync(row));
+      await assert.rejects(webhooks.receive(...signed(1)), AWAIT);
+      assert.deepEqual(await rows(), []);
+    });
+
+    test(`single queries that are not awaited ${name === 'pg' ? 'commit' : 'fail the event'}`, async t => {
+      const { row, rows, add, start, logged } = setUp(t);
+      await add();
+      const worker = start(orm.orm, async (event, tx) => ['a', 'b', 'c'].forEach(async item => void await orm.insert(tx, row(item))));
+      await eventually(async () => logged.join().includes('failed') || (await rows()).length);
+      await worker.close();
+      assert.deepEqual(await rows(), name === 'pg' ? ['a', 'b', 'c'] : []);
+    });
+
+    test('a caught query after the commit is logged with its event', async t => {
+      const { flow, row, rows, add, start, logged } = setUp(t);
+      const fetched = gate();
+      let helper;
+      await add();
+      const worker = start(orm.orm, async (event, tx) => {
+        const repository = tx.getRepository?.('handled');
+        const write = {
+          typeorm: () => repository.save(row('late')),
+          knex: () => orm.insert(orm.root, row('late')).transacting(tx),
+          // Sequelize refuses its own queries where no adapter can see it.
+          sequelize: () => append(orm.join(tx), flow, 'job.a'),
+        }[name] ?? (() => orm.insert(tx, row('late')));
+        helper = fetched.then(write).catch(ignore).then(write).catch(ignore);
+      });
+      await eventually(() => Boolean(helper));
+      await worker.close();
+
+      fetched.open();
+      await helper;
+
+      assert.deepEqual([await rows(), logged.length], [[], 1]);
+      assert.match(logged[0], new RegExp(`seq 1 of flow "${flow}".*is lost`));
+      assert.match(logged[0], AWAIT);
+    });
+
+    test('a row never commits without the appends that were not awaited', async t => {
+      const errors = captureErrors(t);
+      // The commit arrives at each step of the appends.
+      for (const [count, queries] of [1, 2].flatMap(count => [0, 1, 2, 3, 4, 5, 6].map(queries => [count, queries]))) {
+        const { flow, row, rows, seqs } = setUp(t);
+        let appends;
+        const hasCommitted = await orm.transaction(async tx => {
+          await orm.insert(tx, row('a'));
+          appends = Promise.allSettled(Array.from({ length: count }, () => append(orm.join(tx), flow, 'job.a')));
+          for (let sent = 0; sent < queries; sent++) await orm.raw(tx, 'SELECT 1');
+        }).then(() => true, error => assert.match(inspect(error, { depth: 5 }), /await append/));
+        await appends;
+        assert.deepEqual([(await rows()).length, (await seqs()).length], hasCommitted ? [1, count] : [0, 0], `${count} appends, ${queries} queries`);
+      }
+      if (name === 'pg') assert.equal(errors(), '[]');
+    });
+
+    test('a caught append after the end is logged, and joins no other transaction', async t => {
+      const { flow, row, rows, seqs } = setUp(t);
+      const errors = captureErrors(t);
+      let kept;
+      await orm.transaction(tx => append(orm.join(tx), flow, 'job.a'));
+      await orm.transaction(async tx => void (kept = tx));
+
+      // These take every connection that the pool has opened.
+      const [begun, tried] = [[], gate()];
+      const others = [...'abcd'].map(body => orm.transaction(async tx => {
+        begun.push(await orm.insert(tx, row(body)));
+        await tried;
+      }));
+      await eventually(() => begun.length === 4);
+      await assert.rejects(append(orm.join(kept), flow, 'job.a').finally(tried.open), /await append/);
+      await Promise.all(others);
+
+      assert.deepEqual([await rows(), await seqs()], [[...'abcd'], [1]]);
+      assert.match(errors(), /await append/);
+    });
+
+    for (const [setting, code] of [['lock_timeout', '55P03'], ['statement_timeout', '57014']]) {
+      test(`a caught ${setting} in append fails the commit, unless a nested transaction covers it`, async t => {
+        const { flow, row, rows } = setUp(t);
+        const timeOut = async tx => {
+          await orm.raw(tx, `SET LOCAL ${setting} = 300`);
+          await append(orm.join(tx), flow, 'job.a', {}, { savepoint: code === '57014' });
+        };
+        await transaction(pool, async holder => {
+          await append(holder, flow, 'job.a');
+          let caught;
+          await assert.rejects(async () => orm.transaction(async tx => {
+            await orm.insert(tx, row('lost'));
+            await timeOut(tx).catch(error => (caught = error));
+          }));
+          assert.ok(says(new RegExp(code))(caught), caught);
+
+          await orm.transaction(async tx => {
+            await assert.rejects(async () => orm.nested(tx, timeOut), says(new RegExp(code)));
+            await orm.insert(tx, row('kept'));
+          });
+        });
+        assert.deepEqual(await rows(), ['kept']);
+      });
+    }
+
+    test("a serialization failure in append is the ORM's own error, and fails the commit if it is caught", async t => {
+      const { flow, add } = setUp(t);
+      const shape = error => [error.constructor, error.code, error.cause?.code, error.original?.code];
+      const own = await orm.transaction(async tx => orm.raw(tx, "DO 'BEGIN RAISE serialization_failure; END'")).catch(shape);
+      await add();
+      let caught;
+      await assert.rejects(async () => orm.transaction(async tx => {
+        // Inorder's own transaction has taken its snapshot by now.
+        if (name !== 'pg') await orm.raw(tx, 'SET TRANSACTION ISOLATION LEVEL REPEATABLE READ');
+        await orm.raw(tx, 'SELECT 1');
+        await add();
+        caught = await append(orm.join(tx), flow, 'job.a').catch(error => error);
+      }, 'repeatable read'));
+      assert.deepEqual(shape(caught), own);
+      assert.ok(says(/40001/)(caught), caught);
+    });
+  });
+}
+
+test('transaction rolls back a helper that was not awaited, and logs a query after its commit', async t => {
+  const { row, rows } = setUp(t);
+  const [errors, orm, fetched] = [captureErrors(t), await open('pg', DATABASE_URL), gate()];
+  t.after(() => orm.close());
+  await assert.rejects(transaction(pool, async db => void orm.insert(db, row('a')).then(() => orm.insert(db, row('b')))), AWAIT);
+  let helper;
+  await transaction(pool, async db => void (helper = fetched.then(() => orm.insert(db, row('late'))).catch(ignore)));
+  fetched.open();
+  await helper;
+  assert.deepEqual(await rows(), []);
+  assert.match(errors(), /is lost/);
+});
+
+for (const pipeline of [false, true]) {
+  test(`transaction commits single queries and appends that are not awaited, with pipeline: ${pipeline}`, async t => {
+    const { flow, rows, seqs } = setUp(t);
+    const own = new pg.Pool({ connectionString: DATABASE_URL, pipeline });
+    t.after(() => own.end());
+    const insert = (db, body) => db.query('INSERT INTO handled (flow_id, body) VALUES ($1, $2)', [flow, body]);
+    await transaction(own, async db => [...'abc'].forEach(body => [insert(db, body), append(db, flow, 'job.a')]));
+    await assert.rejects(transaction(own, async db => void insert(db, 'd').then(() => insert(db, 'e')).then(() => insert(db, 'f'))), AWAIT);
+    assert.deepEqual([await rows(), await seqs()], [[...'abc'], [1, 2, 3]]);
+  });
+}
+
+test('a handler may leave a cursor of postgres.js early', async t => {
+  const { row, rows, add, start, logged } = setUp(t);
+  const orm = await open('postgres.js', DATABASE_URL);
+  await add();
+  const worker = start(orm.orm, async (event, sql) => {
+    await orm.insert(sql, row('a'));
+    for await (const [{ n }] of sql`SELECT generate_series(1, 9) AS n`.cursor()) if (n === 2) break;
+  });
+  await eventually(async () => logged.length || (await rows()).length);
+  await worker.close().then(orm.close);
+  assert.deepEqual([await rows(), logged], [['a'], []]);
+});
+
+test('the victim of a deadlock between appends gets its code, and cannot commit', async t => {
+  const flows = [setUp(t).flow, setUp(t).flow];
+  const [locked, codes] = [[gate(), gate()], []];
+  const results = await Promise.allSettled([0, 1].map(async own => {
+    const client = await pool.connect();
+    t.after(() => client.release());
+    await client.query('BEGIN');
+    await append(client, flows[own], 'job.a').then(locked[own].open);
+    await locked[1 - own];
+    await append(client, flows[1 - own], 'job.a').catch(error => codes.push([error.code, error instanceof pg.DatabaseError, Boolean(error.detail)]));
+    await client.query('COMMIT');
+  }));
+  assert.deepEqual([codes, results.map(result => result.status).sort()], [[['40P01', true, true]], ['fulfilled', 'rejected']]);
+});
+
+test("appends that are not awaited stay out of a pg.Client's next transaction", async t => {
+  const { flow, seqs } = setUp(t);
+  const client = new pg.Client(DATABASE_URL);
+  captureErrors(t);
+  await client.connect();
+  t.after(() => client.end());
+  await client.query('BEGIN');
+  const appends = Promise.allSettled([1, 2, 3, 4].map(() => append(client, flow, 'job.a')));
+  await assert.rejects(client.query('COMMIT'), /await append/);
+  await client.query('BEGIN');
+  await appends;
+  await client.query('COMMIT');
+  assert.deepEqual(await seqs(), []);
+});
+
+test("Knex's manual commit rejects when an append has made it fail", async t => {
+  const { flow } = setUp(t);
+  const orm = await open('knex', DATABASE_URL);
+  t.after(() => orm.close());
+  const trx = await orm.root.transaction();
+  await append(trx, flow, 'job.a', {}, { expectedSeq: 9 }).catch(ignore);
+  await assert.rejects(trx.commit(), /pass savepoint: true/);
+});
+
+test("a process's first append does not commit in another transaction of Drizzle", async t => {
+  const { flow, seqs } = setUp(t);
+  const program = `
+    import { drizzle } from 'drizzle-orm/node-postgres';
+    import { append } from 'inorder';
+    const db = drizzle(process.env.DATABASE_URL);
+    const kept = await db.transaction(async tx => tx);
+    await db.transaction(() => append(kept, '${flow}', 'job.a')).finally(() => db.$client.end());`;
+  const { stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', program], { cwd: new URL('.', import.meta.url), encoding: 'utf8' });
+  assert.deepEqual(await seqs(), []);
+  assert.match(stderr, /await append/);
+});
