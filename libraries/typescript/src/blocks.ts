@@ -41,6 +41,6 @@ export async function raisedAgain(transaction: Joined): Promise<unknown> {
   return error;
 }
 
-function block(body: string): string {
+export function block(body: string): string {
   return `DO '${body.replaceAll("'", "''")}'`;
 }

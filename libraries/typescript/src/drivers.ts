@@ -3,7 +3,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { subscribe } from 'node:diagnostics_channel';
 import pg, { type Client, type PoolClient } from 'pg';
-import { ENDED, RULE } from './errors.js';
+import { ENDED, isRefusedCommit } from './errors.js';
 import { reportedLate, type Activity } from './unawaited.js';
 
 export interface Connection extends Activity {
@@ -98,7 +98,7 @@ function adopted(client: PoolClient, lease: Lease): Connection {
   let isBroken = false;
   const broken = (): void => void (isBroken = true);
   // pg reports an error before it learns the new status.
-  const failed = ({ message }: Error): void => void (lease.hasEnded ||= message.includes(RULE));
+  const failed = ({ message }: Error): void => void (lease.hasEnded ||= isRefusedCommit(message));
   const check = (query: Query): void => {
     if (client.release !== release) return;
     const { lease: caller, handler } = context.getStore() ?? {};

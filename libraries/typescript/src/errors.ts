@@ -55,6 +55,11 @@ export function translated(cause: unknown): unknown {
   return REMEDIES[code] ? new InorderError(`${message}. ${REMEDIES[code]}`, { cause }) : cause;
 }
 
+/** Returns whether the guard's cursor or its trigger has refused a commit, which ends the transaction. */
+export function isRefusedCommit(message: string): boolean {
+  return message.includes('Only Inorder may ');
+}
+
 /** Returns whether an ORM has refused a query because its transaction had ended. Prisma's time limit has its own message. */
 export function isAfterEnd(error: unknown): boolean {
   const text = `${Object(error).message} ${Object(error).cause?.message}`;

@@ -1,7 +1,8 @@
 import type { Pool, PoolClient } from 'pg';
 import { Adapter, select, type Orm } from './adapters.js';
+import { block } from './blocks.js';
 import { currentActivity } from './drivers.js';
-import { codeOf, ENDED, RULE } from './errors.js';
+import { codeOf, ENDED, isRefusedCommit, RULE } from './errors.js';
 import { runningEveryWrite } from './lazy.js';
 import { adapterOf } from './orms.js';
 import { handling } from './tracing.js';
@@ -10,10 +11,15 @@ import { warnOnce } from './warnings.js';
 
 // A commit evaluates this cursor and fails, so only a commit that closes it first can mark events as handled.
 // Closing it fails if the work has rolled back or swallowed an SQL error.
-const GUARD = `DECLARE inorder_guard CURSOR WITH HOLD FOR SELECT ${failure(RULE)}`;
-const CLOSE = 'CLOSE inorder_guard';
+const GUARD = switchGuard(`DECLARE inorder_guard CURSOR WITH HOLD FOR SELECT ${failure(RULE)}`, 'on');
+const CLOSE = switchGuard('CLOSE inorder_guard', 'off');
 const FLUSH = 'SELECT 1';
 const CAUGHT = 'An SQL error was caught or not awaited, or the transaction was ended; use a savepoint';
+
+/** While the setting is on, a trigger of the consumer also refuses a commit after CLOSE ALL has removed the cursor. */
+function switchGuard(statement: string, setting: 'on' | 'off'): string {
+  return block(`BEGIN EXECUTE '${statement.replaceAll("'", "''")}'; SET LOCAL inorder.guard = '${setting}'; END`);
+}
 
 /** Returns an SQL expression that fails with this message when it is evaluated. */
 export function failure(message: string): string {
@@ -107,7 +113,7 @@ function fenced(client: PoolClient): { db: PoolClient; watch: Watch; end: () => 
     activity.queries++;
     const result: unknown = Reflect.apply(client.query, client, parameters);
     // pg reports an error before it learns the new status.
-    if (result instanceof Promise) result.catch(error => void (hasEnded ||= String(error).includes(RULE)));
+    if (result instanceof Promise) result.catch(error => void (hasEnded ||= isRefusedCommit(String(error))));
     return result;
   };
   const own: Record<PropertyKey, unknown> = { query, release: () => undefined };
