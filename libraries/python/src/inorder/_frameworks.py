@@ -26,15 +26,15 @@ _appended: WeakKeyDictionary[Any, str] = WeakKeyDictionary()  # the latest kind 
 
 def observe_frameworks() -> None:
     """Covers those that are imported by now. Call it before other threads start: SQLAlchemy may be calling listeners."""
-    if "sqlalchemy" in sys.modules:
+    if sys.modules.get("sqlalchemy"):
         _listen_to_sqlalchemy()
-    if "sqlalchemy.orm" in sys.modules:
+    if sys.modules.get("sqlalchemy.orm"):
         _listen_to_sessions()
-    if "django.db" in sys.modules:
+    if sys.modules.get("django.db"):
         _observe_django()
-    if "psycopg" in sys.modules:
+    if sys.modules.get("psycopg"):
         _observe_psycopg()
-    if "asyncpg" in sys.modules:
+    if sys.modules.get("asyncpg"):
         _observe_asyncpg()
 
 

@@ -21,9 +21,9 @@ _is_applications: WeakKeyDictionary[Any, bool] = WeakKeyDictionary()  # by SQLAl
 
 
 def protect_pools() -> None:
-    if "asyncpg" in sys.modules:
+    if sys.modules.get("asyncpg"):
         _protect_asyncpg()
-    if "sqlalchemy.ext.asyncio" in sys.modules:
+    if sys.modules.get("sqlalchemy.ext.asyncio"):
         _protect_sqlalchemy()
 
 
