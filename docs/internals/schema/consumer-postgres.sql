@@ -815,7 +815,7 @@ CREATE SEQUENCE stall_high_water_mark;
 -- subscription_for_workers(wanted text) RETURNS subscription
 --   in consumer-service/src/main/resources/dev/inorder/consumer/store/postgres/functions/subscription_for_workers.sql
 
--- subscription_guard() RETURNS trigger
+-- subscription_guard() RETURNS trigger SECURITY DEFINER
 --   in consumer-service/src/main/resources/dev/inorder/consumer/store/postgres/functions/subscription_guard.sql
 
 -- subscription_handled(own bigint, flow text, first bigint, last bigint, had_failed boolean) RETURNS void

@@ -168,7 +168,8 @@ class AdapterContractIT extends WorkerFixture {
             "CLOSE ALL",
             "CLOSE ALL; COMMIT",
             "CLOSE ALL; RESET ALL; COMMIT",
-            "SET CONSTRAINTS ALL IMMEDIATE; COMMIT")) {
+            "SET CONSTRAINTS ALL IMMEDIATE; COMMIT",
+            "SET CONSTRAINTS ALL IMMEDIATE; CLOSE ALL; COMMIT")) {
       mistakes.put(script.replaceAll("\\W", ""), connection -> Stack.execute(connection, script));
     }
     mistakes.put("swallowedCommit", connection -> swallow(connection, "COMMIT"));

@@ -4,6 +4,7 @@
 DO $$ BEGIN
   -- Its body is in functions/.
   CREATE FUNCTION subscription_guard() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN END';
+  REVOKE EXECUTE ON FUNCTION subscription_guard FROM PUBLIC;
   EXECUTE format('ALTER FUNCTION subscription_guard OWNER TO %s',
     (SELECT relowner::regrole FROM pg_class WHERE oid = 'subscription_cursor'::regclass));
   CREATE CONSTRAINT TRIGGER subscription_guard AFTER INSERT ON subscription_cursor INITIALLY DEFERRED FOR EACH ROW
