@@ -330,3 +330,26 @@ def test_plain_worker_fails_for_an_unawaited_helper_with_db_and_logs_another(url
         assert fails_with("insert()")
     assert f"seq 1 of flow {name!r} called sleep() without await" in caplog.text
     assert "seq 2 of flow" in caplog.text
+
+
+@pytest.mark.parametrize("kind", ["Worker", "AsyncWorker"])
+def test_handler_may_cancel_a_gather(url, name, append, rows, eventually, kind):
+    worker = getattr(inorder, kind)(url, name)
+
+    @worker.on(f"job.{name}.a")
+    async def handle(event, db):
+        heartbeats = asyncio.gather(asyncio.sleep(120), asyncio.sleep(120))
+        await asyncio.sleep(0)
+        heartbeats.cancel()
+        await asyncio.sleep(0.01)
+        written = db.execute(f"INSERT INTO {name} VALUES (1)")
+        if kind == "AsyncWorker":
+            await written
+
+    async def main():
+        async with contextlib.AsyncExitStack() as stack:
+            await stack.enter_async_context(worker) if kind == "AsyncWorker" else stack.enter_context(worker)
+            return await asyncio.to_thread(eventually, rows)
+
+    append("a")
+    assert asyncio.run(main()) == [1]

@@ -118,7 +118,8 @@ async def _finish(running: Callable[[], set[Any]]) -> None:
 
 def _raise_unnoticed(call: Call) -> None:
     for task in (*call.tasks, *call.gathers):
-        if task._log_traceback:  # asyncio has no public way to tell that an exception was never retrieved.
+        # asyncio has no public way to tell that an exception was never retrieved. A cancelled gather has one too.
+        if task._log_traceback and not isinstance(task.exception(), asyncio.CancelledError):
             task.result()
 
 
