@@ -88,6 +88,7 @@ def running(call: Call) -> Iterator[None]:
     finally:
         call.is_over = True  # A task that it has started keeps the context.
         _running.reset(token)
+        call.tasks, call.gathers = [], []  # asyncio logs a task's later error only once nothing refers to the task.
     if call.mistake:
         raise call.mistake
 

@@ -52,17 +52,9 @@ class _RecordingFactory:
     def __call__(self, loop: asyncio.AbstractEventLoop, coroutine: Any, **options: Any) -> Any:
         create = partial(self._earlier, loop) if self._earlier else partial(asyncio.Task, loop=loop)
         task = create(coroutine, **options)
-        if call := originating_call():
-            if not call.is_over:
-                call.tasks.append(task)
-            task.add_done_callback(lambda _: loop.call_soon(_log_late_error, call, task))  # after what awaits it
+        if call := current_call():
+            call.tasks.append(task)
         return task
-
-
-def _log_late_error(call: Call, task: asyncio.Task[Any]) -> None:
-    if call.is_over and task._log_traceback:
-        message = "%s left a task that failed after its handler had returned, and is not retried; await the task"
-        log.error(message, call.name, exc_info=task.exception())
 
 
 def _record_tasks() -> None:
