@@ -370,3 +370,14 @@ def test_background_task_may_catch_the_error_of_its_own_task(handle_until, event
         asyncio.create_task(background())
 
     assert (len(handle_until(handle, lambda: eventually(lambda: caught))), caplog.text) == (1, "")
+
+
+def test_pythons_own_warning_names_the_applications_line(url, name, append, eventually):
+    worker, handled = inorder.Worker(url, name), []
+    worker.on(f"job.{name}.a")(lambda event: handled.append(event))
+    append("a")
+    with worker:
+        eventually(lambda: handled)
+    with pytest.warns(RuntimeWarning, match="coroutine 'insert' was never awaited") as caught:
+        insert(None, name)
+    assert [each.filename for each in caught] == [__file__]

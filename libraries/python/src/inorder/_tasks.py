@@ -25,8 +25,17 @@ _NOT_AWAITED = "called {}() without await, so it never ran; await it"
 @cache
 def observe_coroutines() -> None:
     # CPython calls this as soon as it drops a coroutine that has not started, whatever the warning filters are.
-    precede(warnings, "_warn_unawaited_coroutine", _on_dropped)
+    name = "_warn_unawaited_coroutine"
+    setattr(warnings, name, partial(_warn_unawaited, getattr(warnings, name)))
     precede(vars(asyncio.tasks)["_GatheringFuture"], "__init__", _on_gather)
+
+
+def _warn_unawaited(original: Callable[[Any], None], coroutine: Any) -> None:
+    _on_dropped(coroutine)
+    if coroutine.cr_origin:  # In debug mode, the message has the stack that created the coroutine.
+        original(coroutine)
+    else:  # The original would name this line in place of the application's.
+        warnings.warn(f"coroutine '{coroutine.__qualname__}' was never awaited", RuntimeWarning, 2, coroutine)
 
 
 def _on_gather(future: asyncio.Future[Any], *_: object) -> None:
