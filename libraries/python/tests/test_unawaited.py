@@ -381,3 +381,25 @@ def test_pythons_own_warning_names_the_applications_line(url, name, append, even
     with pytest.warns(RuntimeWarning, match="coroutine 'insert' was never awaited") as caught:
         insert(None, name)
     assert [each.filename for each in caught] == [__file__]
+
+
+def test_background_task_may_borrow_the_handlers_connection_again(url, name, append, rows, eventually, caplog):
+    pools = ContextVar("pool")
+
+    async def background():
+        await insert(pools.get(), name)
+
+    async def main():
+        async with asyncpg.create_pool(url, min_size=1, max_size=1) as pool:
+            pools.set(pool)
+            worker = inorder.AsyncWorker(url, name, connect=pool.acquire)
+
+            @worker.on(f"job.{name}.a", external=True)
+            async def handle(event):
+                asyncio.create_task(background())
+
+            async with worker:
+                return await asyncio.to_thread(eventually, rows)
+
+    append("a")
+    assert (asyncio.run(main()), caplog.text) == ([1], "")

@@ -47,7 +47,8 @@ class Call:
     has_late_use: bool = False
 
     def note_write(self, connection: Any, library: str, database: str) -> None:
-        if _id(connection) != _id(self.connection):
+        # After the call, a pool may lend the same connection to a task that the handler has started.
+        if _id(connection) != _id(self.db if self.is_over else self.connection):
             self.other_connections.add(_id(connection))
             self.on_other_write(self, library, database)
         else:
