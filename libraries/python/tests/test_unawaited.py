@@ -116,6 +116,27 @@ def test_appends_task_ends_with_its_transaction(with_db, name, rows, kinds, tran
     assert (rows(), kinds()) == (([1, 2], ["job.a"]) if commits else ([2], []))
 
 
+@pytest.mark.parametrize("steps", [1, 3])
+def test_rollback_of_a_savepoint_undoes_only_the_append_that_is_running(with_db, name, rows, kinds, steps):
+    async def fail():
+        for _ in range(steps):
+            await asyncio.sleep(0)
+        raise ValueError
+
+    @with_db
+    async def _(db):
+        async with block(db):
+            await insert(db, name)
+            with pytest.raises(ValueError):
+                async with db.begin_nested() if hasattr(db, "run_sync") else db.transaction():
+                    await insert(db, name)
+                    task = asyncio.create_task(inorder.append_async(db, name, "job.a"))
+                    await asyncio.gather(task, fail())
+            await asyncio.wait([task])
+
+    assert (rows(), kinds()) == ([1], [])
+
+
 @pytest.mark.parametrize("is_noticed", [False, True])
 def test_failed_task_fails_the_commit_unless_its_error_was_retrieved(with_db, name, rows, is_noticed):
     @with_db

@@ -19,6 +19,7 @@ from ._sql import forbid_commit
 _REMEDY = "Write await append_async(...) inside the transaction, before its commit"
 _NOT_AWAITED = f"An append was not awaited, so this transaction cannot commit. {_REMEDY}"
 _END = re.compile(r"\s*(COMMIT|END|ROLLBACK|ABORT)\b(?![^;]*\bTO\b)", re.IGNORECASE)
+_END_OF_SAVEPOINT = re.compile(r"\s*(ROLLBACK|RELEASE)\b(?!.* inorder$)", re.IGNORECASE)  # but not the package's own
 
 
 @dataclass(eq=False)
@@ -84,6 +85,13 @@ async def _settle(owner: Any) -> bool:
     return is_missing
 
 
+async def _wait_for_running(owner: Any) -> None:
+    """The end of a savepoint between an append's statements would abort the transaction, or let its event out."""
+    for append in [*_pending[owner]]:
+        if append.task not in (None, _current_task()):
+            await append.finished.wait()
+
+
 def _observed_owners(driver: Driver) -> list[Any]:
     if isinstance(driver, Psycopg):
         _observe_psycopg()
@@ -101,7 +109,11 @@ def _before_end(adapter: type[Driver], db: Any, sql: object = "END", *_: object)
         if await _settle(db):
             await forbid_commit(adapter(db), _NOT_AWAITED)
 
-    return settle() if _pending.get(db) and isinstance(sql, str) and _END.match(sql) else None
+    if not (_pending.get(db) and isinstance(sql, str)):
+        return None
+    if _END.match(sql):
+        return settle()
+    return _wait_for_running(db) if _END_OF_SAVEPOINT.match(sql) else None
 
 
 @cache
@@ -109,8 +121,8 @@ def _observe_psycopg() -> None:
     from psycopg import AsyncConnection, AsyncCursor, AsyncTransaction
 
     def before_exit(block: Any, *_: object) -> Awaitable[None] | None:
-        is_callers = block._outer_transaction and not hasattr(block, "is_inorders_read")
-        return _before_end(Psycopg, block.connection) if is_callers else None
+        sql = "END" if block._outer_transaction else "RELEASE"
+        return None if hasattr(block, "is_inorders_read") else _before_end(Psycopg, block.connection, sql)
 
     precede(AsyncConnection, "commit", partial(_before_end, Psycopg))
     precede(AsyncConnection, "rollback", partial(_before_end, Psycopg))
@@ -127,7 +139,7 @@ def _observe_asyncpg() -> None:
 
 @cache
 def _observe_sqlalchemy() -> None:
-    from sqlalchemy.engine import Connection, RootTransaction
+    from sqlalchemy.engine import Connection, NestedTransaction, RootTransaction
     from sqlalchemy.orm import Session, SessionTransaction
     from sqlalchemy.util import await_only
 
@@ -135,9 +147,20 @@ def _observe_sqlalchemy() -> None:
         if _pending.get(db) and await_only(_settle(db)):
             finish(forbid_commit(SqlAlchemy(db), _NOT_AWAITED))
 
+    def before_nested_end(db: Any) -> None:
+        if _pending.get(db):
+            await_only(_wait_for_running(db))
+
+    def before_session_end(block: Any, *_: object) -> None:
+        if block.nested:
+            before_nested_end(block.session)
+        elif not block.parent:
+            before_end(block.session)
+
     for name in ("commit", "rollback", "close"):
         precede(Connection, name, before_end)
         precede(Session, name, before_end)
     for name in ("commit", "rollback"):
         precede(RootTransaction, name, lambda block: before_end(block.connection))
-        precede(SessionTransaction, name, lambda block, *_: None if block.parent else before_end(block.session))
+        precede(NestedTransaction, name, lambda block: before_nested_end(block.connection))
+        precede(SessionTransaction, name, before_session_end)
