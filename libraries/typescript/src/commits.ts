@@ -11,13 +11,16 @@ const endedSessions = new WeakSet<object>();
 /** The session of Drizzle that has appended in a connection's transaction. */
 const appenders = new WeakMap<object, { session: object; ending: number | undefined }>();
 
-/** Prisma, Knex and Sequelize drop a query that a commit overtakes, so their commit is made to wait for this one. */
+/**
+ * Prisma, Knex and Sequelize drop a query that a commit overtakes, so their commit is made to wait for this one.
+ * So is Prisma's rollback, which would let the query out of a nested transaction.
+ */
 export function aheadOfCommit<T>(db: any, statement: Promise<T>): Promise<T> {
   if (watches.has(db)) return statement;
   let key = db;
   if (db._engine?.transaction && db._createPrismaPromise) {
     db._createPrismaPromise(async (transaction?: { id: string }) => (key = transaction?.id)).then();
-    wrap(db._engine, 'transaction', (send, action, _, info) => (action === 'commit' && awaited.get(info?.id)?.then(send)) || send());
+    wrap(db._engine, 'transaction', (send, action, _, info) => (action !== 'start' && awaited.get(info?.id)?.then(send)) || send());
   } else if (typeof db.commit === 'function' && !db.executeQuery) {
     wrap(db, 'commit', async commit => {
       const result = await (awaited.get(db)?.then(commit) ?? commit());

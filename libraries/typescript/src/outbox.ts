@@ -1,5 +1,5 @@
 import { joined, select, type Database, type Joined } from './adapters.js';
-import { attempt, Failure, raisedAgain } from './blocks.js';
+import { attempt, block, Failure, raisedAgain } from './blocks.js';
 import { aheadOfCommit } from './commits.js';
 import { checkPayload } from './definitions.js';
 import { codeOf, isAfterEnd, Refused, translated } from './errors.js';
@@ -28,13 +28,15 @@ const UNFINISHED = failure('An append has not finished, so this transaction cann
 const OPEN = `DECLARE inorder_append NO SCROLL CURSOR WITH HOLD FOR SELECT $1::text UNION ALL SELECT ${UNFINISHED}::text`;
 const REFUSED = failure('A refusal or an error of append was caught, so this transaction cannot commit. '
   + 'Let the error roll it back, or pass savepoint: true to carry on after a refusal');
+/** This fails if the savepoint in which an append has waited for its turn was rolled back. */
+const STILL_QUEUED = "EXECUTE 'MOVE 0 inorder_queued';";
 const INVALID_TEXT = '22P02';
 const OUTSIDE = 'append must run in a transaction, and not on a pool or the root object of an ORM. Pass it the object that '
   + "your row is written through: the tx of your ORM's transaction, a handler's db, or that of transaction(pool, db => ...). "
   + 'Always await append before that ends';
 const LATE = 'The transaction has ended before its append, so the event may be missing. Always await append inside its transaction';
 /** The classes of SQLSTATE that a retry does not cure. */
-const PERMANENT = /^(IN|22|42|3F)/;
+const PERMANENT = /^(IN|22|34|42|3F)/;
 
 let refusals = 0;
 /** The transactions in which appends wait for their turn. */
@@ -56,7 +58,7 @@ export async function append(
   // The rollback of an enclosing savepoint removes the cursor.
   const forbidCommit = async (isRefusal: boolean): Promise<unknown> =>
     (savepoint && isRefusal) || guard(transaction, `DECLARE inorder_refused_${++refusals} CURSOR WITH HOLD FOR SELECT ${REFUSED}`);
-  return inTurn(transaction, async () => {
+  return inTurn(transaction, async isQueued => {
     if (!request) {
       await forbidCommit(true).catch(ignore);
       throw invalid;
@@ -64,10 +66,10 @@ export async function append(
     await guard(transaction, OPEN, [JSON.stringify(request)]).catch((cause: unknown) => {
       throw codeOf(cause) === INVALID_TEXT ? reportedLate(transaction.db, new Error(OUTSIDE, { cause })) : cause;
     });
-    return write(transaction, outbox, request).catch(async (error: unknown) => {
+    return write(transaction, outbox, request, isQueued).catch(async (error: unknown) => {
       const isRefusal = error instanceof Refused || (error instanceof Failure && PERMANENT.test(codeOf(error)));
       // These fail only if nothing can commit anyway.
-      await forbidCommit(isRefusal).then(() => select(transaction, 'CLOSE inorder_append')).catch(ignore);
+      await forbidCommit(isRefusal).then(() => close(transaction, 'inorder_append')).catch(ignore);
       throw error instanceof Failure && !isRefusal ? await raisedAgain(transaction).catch(() => error) : translated(error);
     });
   }).catch((cause: unknown) => {
@@ -76,9 +78,10 @@ export async function append(
 }
 
 /** Every append passes through here, in a transaction. DO has no parameters, so it reads the request from the cursor. */
-async function write(transaction: Joined, outbox: string, request: Request): Promise<number> {
+async function write(transaction: Joined, outbox: string, request: Request, isQueued: boolean): Promise<number> {
   await checkPayload(transaction, outbox, request);
   return Number(await attempt(transaction, `DECLARE requests refcursor := 'inorder_append'; request jsonb; BEGIN
+    ${isQueued ? STILL_QUEUED : ''}
     FETCH requests INTO request;
     result := ${quoted(outbox)}.append(request->>'flowId', request->>'kind', request->>'json', request->>'eventId',
       (request->>'expectedSeq')::bigint, (request->>'schema')::integer, request->>'traceparent');
@@ -91,8 +94,13 @@ function guard(transaction: Joined, declare: string, values?: string[]): Promise
   return aheadOfCommit(transaction.db, select(transaction, declare, values));
 }
 
+/** The rollback of a savepoint may have removed the cursor. A plain CLOSE would then abort the enclosing transaction. */
+function close(transaction: Joined, cursor: string): Promise<unknown> {
+  return select(transaction, block(`BEGIN EXECUTE 'CLOSE ${cursor}'; EXCEPTION WHEN invalid_cursor_name THEN NULL; END`));
+}
+
 /** Runs the appends of one transaction in the order of their calls. The first starts at once, ahead of any COMMIT. */
-function inTurn<T>(transaction: Joined, step: () => Promise<T>): Promise<T> {
+function inTurn<T>(transaction: Joined, step: (isQueued: boolean) => Promise<T>): Promise<T> {
   const { db } = transaction;
   const previous = appended.get(db);
   if (previous && !queued.has(db)) {
@@ -100,8 +108,8 @@ function inTurn<T>(transaction: Joined, step: () => Promise<T>): Promise<T> {
     queued.add(db);
     guard(transaction, `DECLARE inorder_queued CURSOR WITH HOLD FOR SELECT ${UNFINISHED}`).catch(ignore);
   }
-  const result: Promise<T> = (previous?.then(step) ?? step())
-    .finally(() => appended.get(db) === end && queued.delete(db) && select(transaction, 'CLOSE inorder_queued').catch(ignore));
+  const result: Promise<T> = (previous?.then(() => step(true)) ?? step(false))
+    .finally(() => appended.get(db) === end && queued.delete(db) && close(transaction, 'inorder_queued').catch(ignore));
   const forget = (): void => void (appended.get(db) === end && appended.set(db, undefined));
   const end: Promise<void> = result.then(forget, forget);
   appended.set(db, end);

@@ -103,6 +103,29 @@ for (const name of Object.keys(ORMS)) {
       if (name === 'pg') assert.equal(errors(), '[]');
     });
 
+    test('appends that outlast a nested transaction neither commit nor undo the outer one silently', async t => {
+      captureErrors(t);
+      // The rollback and the commit arrive at each step of the appends.
+      for (const queries of ['refused', 0, 1, 2, 3, 4, 5, 6]) for (const later of [0, 2, 5, 12]) {
+        const { flow, row, rows, seqs } = setUp(t);
+        let appends;
+        const wait = async (tx, count) => {
+          for (let sent = 0; sent < count; sent++) await orm.raw(tx, 'SELECT 1');
+        };
+        const hasCommitted = await orm.transaction(async tx => {
+          await append(orm.join(tx), flow, 'job.a');
+          await orm.insert(tx, row('a'));
+          await orm.nested(tx, async inner => {
+            appends = [queries === 'refused' ? { expectedSeq: 9 } : {}, {}].map(options => append(orm.join(inner), flow, 'job.a', {}, options));
+            await Promise.all([...appends, queries === 'refused' || wait(inner, queries).then(() => Promise.reject(new Error('No stock')))]);
+          }).catch(ignore);
+          await wait(tx, later);
+        }).then(() => true, () => false);
+        await Promise.allSettled(appends);
+        assert.deepEqual([await rows(), await seqs()], hasCommitted ? [['a'], [1]] : [[], []], `${queries}, then ${later} queries`);
+      }
+    });
+
     test('a caught append after the end is logged, and joins no other transaction', async t => {
       const { flow, row, rows, seqs } = setUp(t);
       const errors = captureErrors(t);
