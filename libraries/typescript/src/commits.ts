@@ -22,11 +22,13 @@ export function aheadOfCommit<T>(db: any, statement: Promise<T>): Promise<T> {
     db._createPrismaPromise(async (transaction?: { id: string }) => (key = transaction?.id)).then();
     wrap(db._engine, 'transaction', (send, action, _, info) => (action !== 'start' && awaited.get(info?.id)?.then(send)) || send());
   } else if (typeof db.commit === 'function' && !db.executeQuery) {
-    wrap(db, 'commit', async commit => {
-      const result = await (awaited.get(db)?.then(commit) ?? commit());
-      // Knex's commit resolves even if it has failed.
-      await db.executionPromise;
-      return result;
+    wrap(db, 'commit', commit => {
+      const committed = awaited.get(db)?.then(commit) ?? commit();
+      if (!db.executionPromise) return committed;
+      // Knex's commit resolves even if it has failed. Its callers need not await it, because the transaction rejects too.
+      const checked = Promise.all([committed, db.executionPromise]).then(([result]) => result);
+      checked.catch(() => undefined);
+      return checked;
     });
   }
   const sent: Promise<unknown> = Promise.allSettled([awaited.get(key), statement]).then(() => awaited.get(key) === sent && awaited.delete(key));

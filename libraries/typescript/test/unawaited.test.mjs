@@ -268,6 +268,15 @@ test("Knex's manual commit rejects when an append has made it fail", async t => 
   await assert.rejects(trx.commit(), /pass savepoint: true/);
 });
 
+test("a failed commit of Knex that nothing awaits rejects only its transaction", async t => {
+  const { flow } = setUp(t);
+  const orm = await open('knex', DATABASE_URL);
+  t.after(() => orm.close());
+  await assert.rejects(orm.root.transaction(trx => {
+    append(trx, flow, 'job.a', {}, { expectedSeq: 9 }).catch(() => void trx.commit());
+  }), /pass savepoint: true/);
+});
+
 test("a process's first append does not commit in another transaction of Drizzle", async t => {
   const { flow, seqs } = setUp(t);
   const program = `
