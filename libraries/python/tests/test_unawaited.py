@@ -137,6 +137,25 @@ def test_rollback_of_a_savepoint_undoes_only_the_append_that_is_running(with_db,
     assert (rows(), kinds()) == ([1], [])
 
 
+@pytest.mark.parametrize("transaction", [block, manual])
+def test_caught_timeout_of_an_append_fails_the_commit(with_db, db, name, rows, eventually, transaction):
+    waiters = "SELECT FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))"
+
+    async def scenario(other):
+        with pytest.raises(Exception, match=r"An append was cancelled|invalid transaction is rolled back"):
+            async with transaction(other):
+                await insert(other, name)
+                task = asyncio.create_task(inorder.append_async(other, name, "job.b"))
+                await asyncio.to_thread(eventually, lambda: db.execute(waiters).rowcount)
+                with pytest.raises(asyncio.TimeoutError):
+                    await asyncio.wait_for(task, 0)
+
+    with db.transaction():
+        inorder.append(db, name, "job.a")
+        with_db(scenario)
+    assert rows() == []
+
+
 @pytest.mark.parametrize("is_noticed", [False, True])
 def test_failed_task_fails_the_commit_unless_its_error_was_retrieved(with_db, name, rows, is_noticed):
     @with_db

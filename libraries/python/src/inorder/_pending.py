@@ -14,10 +14,11 @@ from ._coroutines import expect_await, refuse_if_discarded
 from ._driver import Driver, Native
 from ._frameworks import sync_db
 from ._hooks import precede, precede_exit
-from ._sql import forbid_commit
+from ._sql import forbid_commit, forbid_commit_if_aborted
 
 _REMEDY = "Write await append_async(...) inside the transaction, before its commit"
 _NOT_AWAITED = f"An append was not awaited, so this transaction cannot commit. {_REMEDY}"
+_COMMIT = re.compile(r"\s*(COMMIT|END)", re.IGNORECASE)
 _END = re.compile(r"\s*(COMMIT|END|ROLLBACK|ABORT)\b(?![^;]*\bTO\b)", re.IGNORECASE)
 _END_OF_SAVEPOINT = re.compile(r"\s*(ROLLBACK|RELEASE)\b(?!.* inorder$)", re.IGNORECASE)  # but not the package's own
 
@@ -28,6 +29,7 @@ class _Append:
     task: asyncio.Task[Any] | None = None  # the one in which it has started
     finished: asyncio.Event = field(default_factory=asyncio.Event)
     has_succeeded: bool = False
+    was_cancelled: bool = False
     is_late: bool = False
 
     def forget(self) -> None:
@@ -54,6 +56,9 @@ def track(driver: Driver, kind: str, start: Callable[[], Awaitable[int]]) -> Cor
             raise RuntimeError(message)
         try:
             seq = await start()
+        except asyncio.CancelledError:
+            append.was_cancelled = True
+            raise
         finally:
             append.finished.set()
         append.has_succeeded = True
@@ -105,14 +110,17 @@ def _observed_owners(driver: Driver) -> list[Any]:
 
 
 def _before_end(adapter: type[Driver], db: Any, sql: object = "END", *_: object) -> Awaitable[None] | None:
-    async def settle() -> None:
+    async def settle(*, commits: bool) -> None:
+        appends = [*_pending[db]]
         if await _settle(db):
             await forbid_commit(adapter(db), _NOT_AWAITED)
+        if commits and any(each.was_cancelled for each in appends):
+            await forbid_commit_if_aborted(adapter(db))
 
     if not (_pending.get(db) and isinstance(sql, str)):
         return None
     if _END.match(sql):
-        return settle()
+        return settle(commits=bool(_COMMIT.match(sql)))
     return _wait_for_running(db) if _END_OF_SAVEPOINT.match(sql) else None
 
 
@@ -120,12 +128,12 @@ def _before_end(adapter: type[Driver], db: Any, sql: object = "END", *_: object)
 def _observe_psycopg() -> None:
     from psycopg import AsyncConnection, AsyncCursor, AsyncTransaction
 
-    def before_exit(block: Any, *_: object) -> Awaitable[None] | None:
-        sql = "END" if block._outer_transaction else "RELEASE"
+    def before_exit(block: Any, error: object = None, *_: object) -> Awaitable[None] | None:
+        sql = ("ROLLBACK" if error else "END") if block._outer_transaction else "RELEASE"
         return None if hasattr(block, "is_inorders_read") else _before_end(Psycopg, block.connection, sql)
 
     precede(AsyncConnection, "commit", partial(_before_end, Psycopg))
-    precede(AsyncConnection, "rollback", partial(_before_end, Psycopg))
+    precede(AsyncConnection, "rollback", lambda db: _before_end(Psycopg, db, "ROLLBACK"))
     precede(AsyncCursor, "execute", lambda cursor, sql="", *_: _before_end(Psycopg, cursor.connection, sql))
     precede_exit(AsyncTransaction, before_exit)
 
