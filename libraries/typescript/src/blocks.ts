@@ -1,10 +1,11 @@
 // Runs SQL whose failure must not abort the transaction: PostgreSQL answers the COMMIT of an aborted one without an error.
+import pg from 'pg';
 import { select, type Joined } from './adapters.js';
 
 const RESULT = 'inorder.result';
 
 /**
- * Runs PL/pgSQL that sets the text `result`, and returns that. An error is rolled back, and thrown with its `code`.
+ * Runs PL/pgSQL that sets the text `result`, and returns that. An error is rolled back, and thrown as pg would throw it.
  * The inner block is a savepoint within one statement. Between SAVEPOINT and ROLLBACK TO, a concurrent query of the
  * application could run and be undone. DO has no result, so it uses a local setting.
  */
@@ -22,23 +23,10 @@ export async function attempt(transaction: Joined, statements: string): Promise<
   const [[text] = []] = await select(transaction, `SELECT current_setting('${RESULT}')`);
   if (!text) throw new Error('The transaction has ended');
   const { result, message, ...fields } = JSON.parse(text);
-  if (fields.code) throw Object.assign(new Failure(message), fields);
-  return result;
-}
-
-export class Failure extends Error {}
-
-/**
- * Raises the last failure again, and returns it as the ORM reports it, which is what retry loops test for.
- * This can undo a concurrent query, so it is only for a transaction that cannot commit.
- */
-export async function raisedAgain(transaction: Joined): Promise<unknown> {
-  await select(transaction, 'SAVEPOINT inorder_failure');
-  const error = await select(transaction, block(`DECLARE failure json := current_setting('${RESULT}'); BEGIN
-    RAISE USING ERRCODE = failure->>'code', MESSAGE = failure->>'message', DETAIL = failure->>'detail', HINT = failure->>'hint';
-  END`)).catch((raised: unknown) => raised);
-  await select(transaction, 'ROLLBACK TO inorder_failure');
-  return error;
+  if (!fields.code) return result;
+  // A retry loop for Drizzle looks for the code in the cause.
+  const cause = Object.assign(new Error(message), fields);
+  throw Object.assign(new pg.DatabaseError(message, 0, 'error'), fields, { cause });
 }
 
 export function block(body: string): string {

@@ -1,8 +1,8 @@
 import { joined, select, type Database, type Joined } from './adapters.js';
-import { attempt, block, Failure, raisedAgain } from './blocks.js';
+import { attempt, block } from './blocks.js';
 import { aheadOfCommit } from './commits.js';
 import { checkPayload } from './definitions.js';
-import { codeOf, isAfterEnd, Refused, translated } from './errors.js';
+import { codeOf, isAfterEnd, translated } from './errors.js';
 import {
   checkedEvent, checkedId, recorded, type AppendOptions, type Flow, type ReadOptions, type RecordedEvent, type WireEvent,
 } from './events.js';
@@ -17,7 +17,7 @@ interface Schema {
 }
 
 interface SqlOptions extends AppendOptions, Schema {
-  /** Lets the transaction commit after a refusal. By default, its commit fails. */
+  /** Lets the transaction commit after a refusal or a timeout. By default, its commit fails. */
   savepoint?: boolean;
 }
 
@@ -27,7 +27,7 @@ const UNFINISHED = failure('An append has not finished, so this transaction cann
 // The first row carries the request. A commit evaluates the second and fails: at once outside a transaction.
 const OPEN = `DECLARE inorder_append NO SCROLL CURSOR WITH HOLD FOR SELECT $1::text UNION ALL SELECT ${UNFINISHED}::text`;
 const REFUSED = failure('A refusal or an error of append was caught, so this transaction cannot commit. '
-  + 'Let the error roll it back, or pass savepoint: true to carry on after a refusal');
+  + 'Let the error roll it back, or pass savepoint: true to carry on without the event');
 /** This fails if the savepoint in which an append has waited for its turn was rolled back. */
 const STILL_QUEUED = "EXECUTE 'MOVE 0 inorder_queued';";
 const INVALID_TEXT = '22P02';
@@ -35,8 +35,6 @@ const OUTSIDE = 'append must run in a transaction, and not on a pool or the root
   + "your row is written through: the tx of your ORM's transaction, a handler's db, or that of transaction(pool, db => ...). "
   + 'Always await append before that ends';
 const LATE = 'The transaction has ended before its append, so the event may be missing. Always await append inside its transaction';
-/** The classes of SQLSTATE that a retry does not cure. */
-const PERMANENT = /^(IN|22|34|42|3F)/;
 
 let refusals = 0;
 /** The transactions in which appends wait for their turn. */
@@ -56,21 +54,20 @@ export async function append(
     invalid = error;
   }
   // The rollback of an enclosing savepoint removes the cursor.
-  const forbidCommit = async (isRefusal: boolean): Promise<unknown> =>
-    (savepoint && isRefusal) || guard(transaction, `DECLARE inorder_refused_${++refusals} CURSOR WITH HOLD FOR SELECT ${REFUSED}`);
+  const forbidCommit = async (): Promise<unknown> =>
+    savepoint || guard(transaction, `DECLARE inorder_refused_${++refusals} CURSOR WITH HOLD FOR SELECT ${REFUSED}`);
   return inTurn(transaction, async isQueued => {
     if (!request) {
-      await forbidCommit(true).catch(ignore);
+      await forbidCommit().catch(ignore);
       throw invalid;
     }
     await guard(transaction, OPEN, [JSON.stringify(request)]).catch((cause: unknown) => {
       throw codeOf(cause) === INVALID_TEXT ? reportedLate(transaction.db, new Error(OUTSIDE, { cause })) : cause;
     });
     return write(transaction, outbox, request, isQueued).catch(async (error: unknown) => {
-      const isRefusal = error instanceof Refused || (error instanceof Failure && PERMANENT.test(codeOf(error)));
       // These fail only if nothing can commit anyway.
-      await forbidCommit(isRefusal).then(() => close(transaction, 'inorder_append')).catch(ignore);
-      throw error instanceof Failure && !isRefusal ? await raisedAgain(transaction).catch(() => error) : translated(error);
+      await forbidCommit().then(() => close(transaction, 'inorder_append')).catch(ignore);
+      throw translated(error);
     });
   }).catch((cause: unknown) => {
     throw isAfterEnd(cause) ? reportedLate(transaction.db, new Error(LATE, { cause })) : cause;

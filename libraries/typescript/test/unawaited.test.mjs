@@ -148,11 +148,11 @@ for (const name of Object.keys(ORMS)) {
     });
 
     for (const [setting, code] of [['lock_timeout', '55P03'], ['statement_timeout', '57014']]) {
-      test(`a caught ${setting} in append fails the commit, unless a nested transaction covers it`, async t => {
+      test(`a caught ${setting} in append fails the commit, unless a nested transaction or the option savepoint covers it`, async t => {
         const { flow, row, rows } = setUp(t);
-        const timeOut = async tx => {
+        const timeOut = async (tx, savepoint) => {
           await orm.raw(tx, `SET LOCAL ${setting} = 300`);
-          await append(orm.join(tx), flow, 'job.a', {}, { savepoint: code === '57014' });
+          await append(orm.join(tx), flow, 'job.a', {}, { savepoint });
         };
         await transaction(pool, async holder => {
           await append(holder, flow, 'job.a');
@@ -164,7 +164,9 @@ for (const name of Object.keys(ORMS)) {
           assert.ok(says(new RegExp(code))(caught), caught);
 
           await orm.transaction(async tx => {
-            await assert.rejects(async () => orm.nested(tx, timeOut), says(new RegExp(code)));
+            await assert.rejects(async () => orm.nested(tx, inner => timeOut(inner)), { code });
+            await assert.rejects(timeOut(tx, true), { code });
+            await orm.raw(tx, `SET LOCAL ${setting} = 0`);
             await orm.insert(tx, row('kept'));
           });
         });
@@ -172,10 +174,8 @@ for (const name of Object.keys(ORMS)) {
       });
     }
 
-    test("a serialization failure in append is the ORM's own error, and fails the commit if it is caught", async t => {
+    test("a serialization failure in append has its code, and fails the commit if it is caught", async t => {
       const { flow, add } = setUp(t);
-      const shape = error => [error.constructor, error.code, error.cause?.code, error.original?.code];
-      const own = await orm.transaction(async tx => orm.raw(tx, "DO 'BEGIN RAISE serialization_failure; END'")).catch(shape);
       await add();
       let caught;
       await assert.rejects(async () => orm.transaction(async tx => {
@@ -185,8 +185,26 @@ for (const name of Object.keys(ORMS)) {
         await add();
         caught = await append(orm.join(tx), flow, 'job.a').catch(error => error);
       }, 'repeatable read'));
-      assert.deepEqual(shape(caught), own);
-      assert.ok(says(/40001/)(caught), caught);
+      assert.deepEqual([caught.code, caught.cause.code], ['40001', '40001']);
+    });
+
+    test('a commit fails wherever it falls among the statements of an append that times out', async t => {
+      const { flow, row, rows } = setUp(t);
+      captureErrors(t);
+      for (let queries = 2; queries <= 10; queries++) {
+        await transaction(pool, async holder => {
+          await append(holder, flow, 'job.a');
+          let unawaited;
+          await assert.rejects(async () => orm.transaction(async tx => {
+            await orm.raw(tx, 'SET LOCAL lock_timeout = 20');
+            await orm.insert(tx, row('a'));
+            unawaited = append(orm.join(tx), flow, 'job.a').catch(() => undefined);
+            for (let sent = 0; sent < queries; sent++) await orm.raw(tx, 'SELECT 1');
+          }));
+          await unawaited;
+        });
+      }
+      assert.deepEqual(await rows(), []);
     });
   });
 }
