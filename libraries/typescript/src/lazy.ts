@@ -11,7 +11,7 @@ interface Chain {
   isUsed?: boolean;
 }
 
-const WRITE = /^(insert|update|del|upsert|merge|increment|decrement|truncate|create(Many\w*)?$|\$executeRaw)/;
+const WRITE = /^(insert|update|del|upsert|merge|increment|decrement|truncate|create(Many\w*)?$|\$executeRaw|execute$)/;
 /** A fragment such as `updated_at` is not one. */
 const STATEMENT = /^\s*(insert|update|delete|merge|truncate)\s/i;
 const HARMLESS = /^(is[A-Z]|to[A-Z]|Symbol\(|cancel$|off$|removeListener$)/;
@@ -43,7 +43,10 @@ export async function runningEveryWrite(db: object, work: (db: object) => Promis
         // A model's extensions write through `this`. Other objects may have private fields, which a proxy lacks.
         const self = isPrismaModel(target) ? proxy : target;
         return new Proxy(member, {
-          apply: (call, _, parameters) => called(() => Reflect.apply(call, self, parameters), String(key), WRITE, chain),
+          apply(call, _, parameters) {
+            const isSql = (key === 'raw' || key === 'unsafe') && typeof parameters[0] === 'string';
+            return called(() => Reflect.apply(call, self, parameters), isSql ? parameters[0] : String(key), isSql ? STATEMENT : WRITE, chain);
+          },
         });
       }
       // This is all that Knex's transacting(trx) does with it.

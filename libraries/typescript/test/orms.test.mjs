@@ -247,6 +247,10 @@ describe('a write that a handler builds', { concurrency: true }, () => {
     ['typeorm', (orm, manager, row) => manager.createQueryBuilder().insert().into('handled').values(row),
       (orm, manager, row) => manager.createQueryBuilder().insert().into('handled').values(row).execute()],
     ['postgres.js', forget, (orm, sql, row) => sql`WITH added AS (${orm.insert(sql, row)}) SELECT`],
+    ...['prisma', 'drizzle', 'drizzle-postgres.js', 'knex', 'postgres.js'].map(name => {
+      const insert = (orm, tx, { flowId }) => orm.raw(tx, `INSERT INTO handled (flow_id, body) VALUES ('${flowId}', 'a')`);
+      return [name, (...parameters) => void insert(...parameters), insert];
+    }),
   ]) {
     test(`fails the event unless it runs, alone or in another query: ${name}`, async t => {
       const { row, rows, add, start, logged } = setUp(t);
