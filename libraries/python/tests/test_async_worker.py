@@ -273,7 +273,8 @@ def test_applications_task_factory_still_creates_the_tasks(url, name, append, ev
 
     @worker.on(f"job.{name}.a")
     async def handle(event):
-        seen.append(asyncio.create_task(asyncio.sleep(0)) in created)
+        is_recognised = asyncio.get_running_loop().get_task_factory().__code__ is create_task.__code__  # as by anyio
+        seen.append(is_recognised and asyncio.create_task(asyncio.sleep(0)) in created)
 
     async def main():
         asyncio.get_running_loop().set_task_factory(create_task)

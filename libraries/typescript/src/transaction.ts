@@ -14,7 +14,7 @@ import { warnOnce } from './warnings.js';
 const GUARD = switchGuard(`DECLARE inorder_guard CURSOR WITH HOLD FOR SELECT ${failure(RULE)}`, 'on');
 const CLOSE = switchGuard('CLOSE inorder_guard', 'off');
 const FLUSH = 'SELECT 1';
-const CAUGHT = 'An SQL error was caught or not awaited, or the transaction was ended; use a savepoint';
+const CAUGHT = 'An SQL error was caught or not awaited, or the transaction was ended; use a savepoint, and no COMMIT or CLOSE ALL';
 
 /** While the setting is on, a trigger of the consumer also refuses a commit after CLOSE ALL has removed the cursor. */
 function switchGuard(statement: string, setting: 'on' | 'off'): string {

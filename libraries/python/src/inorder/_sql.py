@@ -16,7 +16,7 @@ _SWITCH_GUARD = "DO $$ BEGIN EXECUTE $cursor${}$cursor$; SET LOCAL inorder.guard
 _ONLY_INORDER = "Only Inorder may commit. Return from the handler instead, and turn autocommit off"
 _REFUSED = "An append failed, so this transaction cannot commit. To carry on after a refusal, pass savepoint=True"
 _CANCELLED = "An append was cancelled, so this transaction cannot commit. Catch a timeout outside the transaction"
-ENDED = "The handler caught an SQL error or ended the transaction; use a savepoint"
+ENDED = "The handler caught an SQL error or ended the transaction; use a savepoint, and no COMMIT or CLOSE ALL"
 _START = (
     "Start a current Inorder node once on this database, or name the schema that it uses. In tests, let the test kit"
     " prepare the database: see docs/develop/testing-packages.md"

@@ -19,6 +19,7 @@ _TIMEOUT = 5
 _REFERENCES_DEPTH = 8
 _SHARED = (type, ModuleType, FrameType, Context, asyncio.AbstractEventLoop, asyncio.Future)  # These lead everywhere.
 _LEFT = "The handler returned, but left {} running; await or cancel its tasks"
+_UNNOTICED = "A task that the handler has not awaited raised {!r}; await it, or catch the error inside the task"
 _NOT_AWAITED = "called {}() without await, so it never ran; await it"
 
 
@@ -57,6 +58,9 @@ class _RecordingFactory:
 
     def __init__(self, earlier: Any) -> None:
         self._earlier = earlier
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._earlier, name)  # anyio recognises an eager factory by its code, and fails if it cannot.
 
     def __call__(self, loop: asyncio.AbstractEventLoop, coroutine: Any, **options: Any) -> Any:
         create = partial(self._earlier, loop) if self._earlier else partial(asyncio.Task, loop=loop)
@@ -120,8 +124,8 @@ async def _finish(running: Callable[[], set[Any]]) -> None:
 def _raise_unnoticed(call: Call) -> None:
     for task in (*call.tasks, *call.gathers):
         # asyncio has no public way to tell that an exception was never retrieved. A cancelled gather has one too.
-        if task._log_traceback and not isinstance(task.exception(), asyncio.CancelledError):
-            task.result()
+        if task._log_traceback and not isinstance(error := task.exception(), asyncio.CancelledError):
+            raise RuntimeError(_UNNOTICED.format(error)) from error
 
 
 def _has(coroutine: Any, db: Any) -> bool:
