@@ -1,6 +1,7 @@
 package dev.inorder.system.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.fixtures.Engine;
@@ -22,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -113,6 +116,20 @@ class MigrationRulesTest {
     assertThat(released.endangeredBy(scripts.toString(), SchemaParts.of(url)))
         .as("changes that may break %s, and are not listed as harmless", PREVIOUS)
         .allMatch(part -> HARMLESS.containsKey(part.label()));
+  }
+
+  /** {@code pg_restore --clean} with a dump from 0.4 drops the trigger, and leaves its function. */
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void repeatedMigrationRestoresTheTriggerThatGuardsBatches() throws SQLException {
+    var url = PostgresServer.newPlace();
+    open(url, ConsumerSchema.POSTGRES).close();
+    var drop = "DROP TRIGGER subscription_guard ON subscription_cursor";
+    run(url, drop);
+
+    run(url, ConsumerSchema.POSTGRES.script(21));
+
+    assertThatCode(() -> run(url, drop)).doesNotThrowAnyException();
   }
 
   /** The control. */
