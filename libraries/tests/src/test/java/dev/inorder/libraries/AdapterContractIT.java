@@ -169,7 +169,8 @@ class AdapterContractIT extends WorkerFixture {
             "CLOSE ALL; COMMIT",
             "CLOSE ALL; RESET ALL; COMMIT",
             "SET CONSTRAINTS ALL IMMEDIATE; COMMIT",
-            "SET CONSTRAINTS ALL IMMEDIATE; CLOSE ALL; COMMIT")) {
+            "SET CONSTRAINTS ALL IMMEDIATE; CLOSE ALL; COMMIT",
+            "DO 'BEGIN SET CONSTRAINTS ALL IMMEDIATE; SET CONSTRAINTS ALL IMMEDIATE; END'; CLOSE ALL; END")) {
       mistakes.put(script.replaceAll("\\W", ""), connection -> Stack.execute(connection, script));
     }
     mistakes.put("swallowedCommit", connection -> swallow(connection, "COMMIT"));
