@@ -156,6 +156,47 @@ def test_caught_timeout_of_an_append_fails_the_commit(with_db, db, name, rows, e
     assert rows() == []
 
 
+async def cancel_before_its_statement(db, name):
+    """The append waits behind another, so its cancellation aborts nothing."""
+    first, second = (asyncio.create_task(inorder.append_async(db, name, kind)) for kind in ("job.a", "job.b"))
+    await asyncio.sleep(0)
+    second.cancel()
+    await asyncio.gather(first, second, return_exceptions=True)
+
+
+@pytest.mark.parametrize("rolled_back", [None, "around", "after"])
+def test_cancelled_append_fails_the_commit_unless_its_savepoint_rolls_back(url, name, rows, kinds, rolled_back):
+    async def main():
+        async with await psycopg.AsyncConnection.connect(url) as db, db.transaction():
+            await insert(db, name)
+            if rolled_back != "around":
+                await cancel_before_its_statement(db, name)
+            if rolled_back:
+                async with db.transaction(force_rollback=True):
+                    if rolled_back == "around":
+                        await cancel_before_its_statement(db, name)
+
+    with contextlib.nullcontext() if rolled_back == "around" else pytest.raises(Exception, match="was cancelled"):
+        asyncio.run(main())
+    assert (rows(), kinds()) == ([1] * (rolled_back == "around"), [])
+
+
+@pytest.mark.parametrize("steps", range(1, 12))
+def test_row_never_commits_without_an_append_that_was_cancelled(with_db, name, rows, kinds, steps):
+    @with_db
+    async def _(db):
+        with contextlib.suppress(Exception):
+            async with block(db):
+                await insert(db, name)
+                task = asyncio.create_task(inorder.append_async(db, name, "job.a"))
+                for _ in range(steps):
+                    await asyncio.sleep(0)
+                task.cancel()
+                await asyncio.wait([task])
+
+    assert (rows(), kinds()) in (([], []), ([1], ["job.a"]))
+
+
 @pytest.mark.parametrize("is_noticed", [False, True])
 def test_failed_task_fails_the_commit_unless_its_error_was_retrieved(with_db, name, rows, is_noticed):
     @with_db

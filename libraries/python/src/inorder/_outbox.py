@@ -62,7 +62,7 @@ def append_async(
     """Does what `append` does, on an asynchronous connection or session. Without its await, the commit fails."""
     driver = driver_for(db, is_async=True)
     start = partial(_append, driver, (flow_id, kind, payload), options, outbox=outbox, savepoint=savepoint)
-    return track(driver, kind, start)
+    return track(driver, kind, start, is_optional=savepoint)
 
 
 async def _append(

@@ -14,18 +14,19 @@ from ._coroutines import expect_await, refuse_if_discarded
 from ._driver import Driver, Native
 from ._frameworks import sync_db
 from ._hooks import precede, precede_exit
-from ._sql import forbid_commit, forbid_commit_if_aborted
+from ._sql import CANCELLED, forbid_commit, forbid_commit_if_aborted
 
 _REMEDY = "Write await append_async(...) inside the transaction, before its commit"
 _NOT_AWAITED = f"An append was not awaited, so this transaction cannot commit. {_REMEDY}"
 _COMMIT = re.compile(r"\s*(COMMIT|END)", re.IGNORECASE)
 _END = re.compile(r"\s*(COMMIT|END|ROLLBACK|ABORT)\b(?![^;]*\bTO\b)", re.IGNORECASE)
-_END_OF_SAVEPOINT = re.compile(r"\s*(ROLLBACK|RELEASE)\b(?!.* inorder$)", re.IGNORECASE)  # but not the package's own
+_SAVEPOINT = re.compile(r"\s*(SAVEPOINT|ROLLBACK|RELEASE)\b(?!.* inorder$)", re.IGNORECASE)  # but not the package's own
 
 
 @dataclass(eq=False)
 class _Append:
     sets: list[set["_Append"]]  # those of `_pending` that have it
+    is_optional: bool  # Whether the transaction may commit without it
     task: asyncio.Task[Any] | None = None  # the one in which it has started
     finished: asyncio.Event = field(default_factory=asyncio.Event)
     has_succeeded: bool = False
@@ -40,13 +41,16 @@ class _Append:
 _pending: WeakKeyDictionary[Any, set[_Append]] = WeakKeyDictionary()  # by the connection or session that commits
 
 
-def track(driver: Driver, kind: str, start: Callable[[], Awaitable[int]]) -> Coroutine[Any, Any, int]:
+def track(
+    driver: Driver, kind: str, start: Callable[[], Awaitable[int]], *, is_optional: bool
+) -> Coroutine[Any, Any, int]:
     """Returns the coroutine of an append, without which its transaction cannot commit."""
     message = f"The event {kind} was not appended, because the call was not awaited in its transaction. {_REMEDY}"
     caller, is_outside = _current_task(), isinstance(driver, Native) and finish(driver.is_autocommit())
     if is_outside:
         refuse_if_discarded(message)  # No commit follows that could fail.
-    append = _Append([] if is_outside else [_pending.setdefault(each, set()) for each in _observed_owners(driver)])
+    owners = [] if is_outside else _observed_owners(driver)
+    append = _Append([_pending.setdefault(each, set()) for each in owners], is_optional)
     for appends in append.sets:
         appends.add(append)
 
@@ -116,12 +120,25 @@ def _before_end(adapter: type[Driver], db: Any, sql: object = "END", *_: object)
             await forbid_commit(adapter(db), _NOT_AWAITED)
         if commits and any(each.was_cancelled for each in appends):
             await forbid_commit_if_aborted(adapter(db))
+            await refuse_cancelled(appends)
+
+    async def before_savepoint(command: str) -> None:
+        if command != "SAVEPOINT":
+            await _wait_for_running(db)
+        # The refusal belongs to the level in which the append was cancelled, so that a rollback of that removes it.
+        await refuse_cancelled([*_pending[db]])
+        for append in [each for each in _pending[db] if each.was_cancelled and command == "ROLLBACK"]:
+            append.forget()
+
+    async def refuse_cancelled(appends: list[_Append]) -> None:
+        if any(each.was_cancelled and not each.is_optional for each in appends):
+            await forbid_commit(adapter(db), CANCELLED)
 
     if not (_pending.get(db) and isinstance(sql, str)):
         return None
     if _END.match(sql):
         return settle(commits=bool(_COMMIT.match(sql)))
-    return _wait_for_running(db) if _END_OF_SAVEPOINT.match(sql) else None
+    return before_savepoint(match[1].upper()) if (match := _SAVEPOINT.match(sql)) else None
 
 
 @cache
@@ -129,12 +146,16 @@ def _observe_psycopg() -> None:
     from psycopg import AsyncConnection, AsyncCursor, AsyncTransaction
 
     def before_exit(block: Any, error: object = None, *_: object) -> Awaitable[None] | None:
-        sql = ("ROLLBACK" if error else "END") if block._outer_transaction else "RELEASE"
+        if block._outer_transaction:
+            sql = "ROLLBACK" if error else "END"
+        else:
+            sql = "ROLLBACK TO block" if error or block.force_rollback else "RELEASE"
         return None if hasattr(block, "is_inorders_read") else _before_end(Psycopg, block.connection, sql)
 
     precede(AsyncConnection, "commit", partial(_before_end, Psycopg))
     precede(AsyncConnection, "rollback", lambda db: _before_end(Psycopg, db, "ROLLBACK"))
     precede(AsyncCursor, "execute", lambda cursor, sql="", *_: _before_end(Psycopg, cursor.connection, sql))
+    precede(AsyncTransaction, "__aenter__", lambda block: _before_end(Psycopg, block.connection, "SAVEPOINT"))
     precede_exit(AsyncTransaction, before_exit)
 
 

@@ -15,7 +15,7 @@ _NO_COMMIT = "DECLARE {} CURSOR WITH HOLD FOR SELECT concat('{}')::integer"
 _SWITCH_GUARD = "DO $$ BEGIN EXECUTE $cursor${}$cursor$; SET LOCAL inorder.guard = '{}'; END $$"
 _ONLY_INORDER = "Only Inorder may commit. Return from the handler instead, and turn autocommit off"
 _REFUSED = "An append failed, so this transaction cannot commit. To carry on after a refusal, pass savepoint=True"
-_CANCELLED = "An append was cancelled, so this transaction cannot commit. Catch a timeout outside the transaction"
+CANCELLED = "An append was cancelled, so this transaction cannot commit. Catch a timeout outside the transaction"
 ENDED = "The handler caught an SQL error or ended the transaction; use a savepoint, and no COMMIT or CLOSE ALL"
 _START = (
     "Start a current Inorder node once on this database, or name the schema that it uses. In tests, let the test kit"
@@ -63,7 +63,7 @@ async def forbid_commit_if_aborted(driver: Driver) -> None:
     except Exception as error:  # noqa: BLE001 - the commit reports a lost connection
         if sqlstate(error) == _ABORTED:
             await driver.query("ROLLBACK AND CHAIN", {})
-            await forbid_commit(driver, _CANCELLED)
+            await forbid_commit(driver, CANCELLED)
 
 
 @asynccontextmanager
