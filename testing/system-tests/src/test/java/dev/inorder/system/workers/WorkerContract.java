@@ -266,13 +266,13 @@ abstract class WorkerContract {
           own.other.producer().post("/flows/A/advance?event_id=new", "{\"kind\":\"job.noted\"}");
       assertThat(reply.status()).isEqualTo(201);
     }
-    var rows = "SELECT seq FROM app.handled WHERE subscription = '%s' ORDER BY position";
     for (var subscription : subscriptions) {
+      var rows =
+          "SELECT seq FROM app.handled WHERE subscription = '%s' ORDER BY position"
+              .formatted(subscription);
       await()
           .failFast(() -> workers.forEach(Handler::requireAlive))
-          .untilAsserted(() ->
-              assertThat(own.server.query(rows.formatted(subscription)).lines())
-                  .isEqualTo(seqs(last)));
+          .untilAsserted(() -> assertThat(own.server.query(rows).lines()).isEqualTo(seqs(last)));
     }
   }
 
