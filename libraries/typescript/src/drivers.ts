@@ -2,7 +2,7 @@
 // It leaves every query unchanged, and refuses only those that a handler sends into its own ended transaction.
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { subscribe } from 'node:diagnostics_channel';
-import pg, { type Client, type PoolClient } from 'pg';
+import pg, { type Client, type DatabaseError, type PoolClient } from 'pg';
 import { ENDED, isRefusedCommit } from './errors.js';
 import { reportedLate, type Activity } from './unawaited.js';
 
@@ -97,8 +97,11 @@ function adopted(client: PoolClient, lease: Lease): Connection {
   const { release, connection } = client;
   let isBroken = false;
   const broken = (): void => void (isBroken = true);
-  // pg reports an error before it learns the new status.
-  const failed = ({ message }: Error): void => void (lease.hasEnded ||= isRefusedCommit(message));
+  const failed = ({ message, code = '', severity }: DatabaseError): void => {
+    // pg reports an error before it learns the new status, or that the server has closed the connection.
+    lease.hasEnded ||= isRefusedCommit(message);
+    isBroken ||= severity === 'FATAL' || /^(08|57P)/.test(code);
+  };
   const check = (query: Query): void => {
     if (client.release !== release) return;
     const { lease: caller, handler } = context.getStore() ?? {};

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { after, before, describe, test } from 'node:test';
@@ -382,4 +383,17 @@ test('a write is reported on a connection that another worker has just given bac
   await Promise.all([...holders, ...workers.map(worker => worker.close())]);
   await orm.close();
   assert.match(second.logged.join(), /wrote on another connection/);
+});
+
+test("a worker survives when the server ends a session of Drizzle's pool just before its BEGIN", async t => {
+  const { row, rows, add, start } = setUp(t);
+  const orm = await open('drizzle', DATABASE_URL);
+  // The event loop is blocked meanwhile, so pg takes the server's last message for the response to BEGIN.
+  orm.root.$client.once('acquire', ({ processID }) =>
+    execFileSync('psql', ['-X', DATABASE_URL, '-c', `SELECT pg_terminate_backend(${processID}, 60000)`]));
+  await add();
+  const worker = start(orm.orm, async (event, tx) => void await orm.insert(tx, row('a')));
+  await eventually(async () => (await rows()).length);
+  await worker.close().then(orm.close);
+  assert.deepEqual(await rows(), ['a']);
 });
