@@ -13,8 +13,8 @@ END $$;
 
 -- take writes a cursor for each flow, so the trigger runs at the commit of every batch whose worker has asked for it.
 DO $$ BEGIN
-  CREATE CONSTRAINT TRIGGER subscription_guard AFTER INSERT ON subscription_cursor INITIALLY DEFERRED FOR EACH ROW
-  WHEN (current_setting('inorder.guard', true) = 'on') EXECUTE FUNCTION subscription_guard();
-EXCEPTION WHEN duplicate_object THEN
-  NULL;
+  IF NOT EXISTS (SELECT FROM pg_trigger WHERE tgrelid = 'subscription_cursor'::regclass AND tgname = 'subscription_guard') THEN
+    CREATE CONSTRAINT TRIGGER subscription_guard AFTER INSERT ON subscription_cursor INITIALLY DEFERRED FOR EACH ROW
+    WHEN (current_setting('inorder.guard', true) = 'on') EXECUTE FUNCTION subscription_guard();
+  END IF;
 END $$;
