@@ -30,5 +30,9 @@ export async function attempt(transaction: Joined, statements: string): Promise<
 }
 
 export function block(body: string): string {
-  return `DO '${body.replaceAll("'", "''")}'`;
+  return `DO ${literal(body)}`;
+}
+
+export function literal(text: string): string {
+  return `'${text.replaceAll("'", "''")}'`;
 }

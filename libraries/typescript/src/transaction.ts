@@ -1,6 +1,6 @@
 import type { Pool, PoolClient } from 'pg';
 import { Adapter, select, type Orm } from './adapters.js';
-import { block } from './blocks.js';
+import { block, literal } from './blocks.js';
 import { currentActivity } from './drivers.js';
 import { codeOf, ENDED, isRefusedCommit, RULE } from './errors.js';
 import { runningEveryWrite } from './lazy.js';
@@ -18,12 +18,12 @@ const CAUGHT = 'An SQL error was caught or not awaited, or the transaction was e
 
 /** While the setting is on, a trigger of the consumer also refuses a commit after CLOSE ALL has removed the cursor. */
 function switchGuard(statement: string, setting: 'on' | 'off'): string {
-  return block(`BEGIN EXECUTE '${statement.replaceAll("'", "''")}'; SET LOCAL inorder.guard = '${setting}'; END`);
+  return block(`BEGIN EXECUTE ${literal(statement)}; SET LOCAL inorder.guard = '${setting}'; END`);
 }
 
 /** Returns an SQL expression that fails with this message when it is evaluated. */
 export function failure(message: string): string {
-  return `concat('${message}')::integer`;
+  return `concat(${literal(message)})::integer`;
 }
 
 /** Returns an adapter whose transactions commit only when their work resolves, and otherwise throw. */
