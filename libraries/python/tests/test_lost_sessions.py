@@ -23,6 +23,7 @@ class Proxy:
         self.port = self._server.getsockname()[1]
         self.url = url.replace(f":{self._target}/", f":{self.port}/")
         self._pairs, self._lost = [], set()
+        self.lose_after = None  # These bytes are the last that their session forwards.
         threading.Thread(target=self._accept, daemon=True).start()
 
     def lose_sessions(self, *, server_notices=False):
@@ -52,6 +53,9 @@ class Proxy:
         with contextlib.suppress(OSError):
             while data := source.recv(65536):
                 if source not in self._lost:
+                    if self.lose_after and self.lose_after in data:
+                        self.lose_after = None
+                        self._lost |= {source, target}
                     target.sendall(data)
         if source not in self._lost:
             self._shut(target)
@@ -132,6 +136,16 @@ def test_worker_listens_again(proxy, db, name, append, rows, eventually, library
         eventually(lambda: set(listeners()) - {lost})
         append("a")
         assert eventually(rows) == [1]
+
+
+@pytest.mark.parametrize("library", LIBRARIES)
+def test_worker_recovers_in_the_middle_of_a_statement(proxy, name, append, rows, eventually, library):
+    """asyncpg prepares a statement in a round trip of its own, after which the session is active."""
+    proxy.lose_after = b"take_with_context"
+    with running(library, proxy.url, name, lambda event: [f"INSERT INTO {name} VALUES (1)"]):
+        append("a")
+        assert eventually(rows) == [1]
+    assert proxy.lose_after is None
 
 
 def test_worker_replaces_a_thread_whose_pool_checks_a_lost_connection(

@@ -24,7 +24,8 @@ MARK = "pg_advisory_xact_lock_shared(1768845170, CAST(:mark AS integer)) AS mark
 _MARKED = """SELECT pid FROM pg_locks
     WHERE locktype = 'advisory' AND classid = 1768845170 AND objid = CAST(:mark AS integer) AND objsubid = 2"""
 # After a COPY, psycopg2 seems to wait while it passes the buffered rows to the handler's file.
-_SESSIONS = rf"""SELECT CASE WHEN starts_with(state, 'idle') AND query !~* '^\s*COPY\M'
+# Between the two round trips of asyncpg's statement, a session is active although it waits for its client.
+_SESSIONS = rf"""SELECT CASE WHEN (starts_with(state, 'idle') OR wait_event = 'ClientRead') AND query !~* '^\s*COPY\M'
         THEN concat(pid, ' ', state_change) ELSE 'working' END
     FROM pg_stat_activity WHERE pid = :pid OR pid IN ({_MARKED}) ORDER BY pid"""
 _TERMINATE = f"SELECT pg_terminate_backend(pid) FROM ({_MARKED}) AS marked"
