@@ -1,10 +1,11 @@
 /* eslint-disable @typescript-eslint/no-explicit-any -- No ORM is a dependency, so their objects have no types here. */
 // Ties an append to a transaction that the application commits, where its ORM would let the two drift apart.
+import { watchPostgresJs3 } from './postgres3.js';
 import { watches } from './unawaited.js';
+import { wrap } from './wrap.js';
 
 /** The statements that a commit waits for, by transaction object or by Prisma's ID of a transaction. */
 const awaited = new Map<unknown, Promise<unknown>>();
-const wrapped = new WeakSet<object>();
 /** How many transactions have ended on a connection of pg. */
 const endings = new WeakMap<object, number>();
 const endedSessions = new WeakSet<object>();
@@ -36,10 +37,13 @@ export function aheadOfCommit<T>(db: any, statement: Promise<T>): Promise<T> {
   return statement;
 }
 
-/** Returns whether the transaction that `db` stands for now has ended. A pg client and Drizzle's tx stay usable after that. */
+/** Returns whether the transaction that `db` stands for now has ended. Those of pg, Drizzle and postgres.js 3 stay usable after that. */
 export function endOf(db: any): () => boolean {
   const { session } = db;
-  const { connection, getTransactionStatus } = session?.client ?? db;
+  const client = session?.client ?? db;
+  if (client.unsafe && client.begin) watchPostgresJs3(client);
+  if (client.unsafe) return () => watchPostgresJs3(client);
+  const { connection, getTransactionStatus } = client;
   if (!getTransactionStatus || !connection) return () => false;
   if (!endings.has(connection)) {
     endings.set(connection, 0);
@@ -66,13 +70,4 @@ function watchDrizzle(prototype: object): void {
     }
     return prepare();
   });
-}
-
-function wrap(owner: any, method: string, around: (this: any, original: () => any, ...parameters: any[]) => unknown): void {
-  if (wrapped.has(owner) || !Object.isExtensible(owner)) return;
-  wrapped.add(owner);
-  const original = owner[method];
-  owner[method] = function (...parameters: unknown[]) {
-    return around.call(this, () => original.apply(this, parameters), ...parameters);
-  };
 }

@@ -139,7 +139,7 @@ function before<T extends object>(prototype: T, method: keyof T, observe: (self:
   }) as T[keyof T];
 }
 
-/** What postgres.js publishes since version 4. It sets the connection later. */
+/** What postgres.js publishes since version 4, and postgres3.ts before that. It sets the connection later. */
 interface Trace {
   query?: string;
   connection: number | null;
@@ -149,7 +149,7 @@ function watchPostgresJs(): void {
   const transactions = new WeakMap<Lease, { trace: Trace; running: Set<Trace> }>();
   const endings = new WeakMap<Trace, () => void>();
   const on = (channel: string, listener: (trace: Trace) => void): void =>
-    subscribe(`tracing:postgres:${channel}`, trace => listener(trace as Trace));
+    ['tracing', 'inorder'].forEach(prefix => subscribe(`${prefix}:postgres:${channel}`, trace => listener(trace as Trace)));
   on('transaction:start', trace => {
     const { lease, handler } = context.getStore() ?? {};
     if (!lease || handler || lease.connection) return;

@@ -27,6 +27,12 @@ export function logToConsole(message: string, ...error: [unknown?]): void {
 
 /** The handlers of one subscription. */
 export class Handlers<Db> {
+  /** Why events cannot be taken at present, or why a handler is stopped. */
+  outage: string | undefined;
+  /** The handlers that have lost a write, each with the error of its later events. */
+  protected readonly stopped = new Map<object, string>();
+  /** The handler that has got each event. */
+  readonly #callees = new WeakMap<Event, object>();
   /** The handlers by kind, and then by version. */
   protected readonly routes = new Map<string, Map<number, Handler<Record<string, unknown>, Db>>>();
   protected isExternal = false;
@@ -75,15 +81,19 @@ export class Handlers<Db> {
         : `${event.kind}, only for ${[...this.routes.keys()].join(', ')}`;
       throw new Error(`Subscription ${this.subscription} has no handler for ${missing}`);
     }
+    const watch = watches.get(Object(db)) ?? { onLate: undefined };
+    // The events of a batch share their transaction. If this handler fails, that rolls back, so nothing is lost.
+    watch.onLate = undefined;
     await traced(this.subscription, event, () => handler(event, db));
-    const watch = watches.get(Object(db));
-    if (!watch) return;
     const logOnce = onceEach(this.log);
-    watch.onLate = error => {
-      // The events of a batch share their transaction.
-      const { seq, flowId } = handling.getStore() ?? event;
-      logOnce(`${this.subscription}: the handler of seq ${seq} of flow ${JSON.stringify(flowId)} ran a query after it had returned, `
-        + `so that write is lost unless the event has failed. ${AWAIT}`, error);
+    watch.onLate = (error: Error) => {
+      const caller = handling.getStore();
+      const late = caller && this.#callees.has(caller) ? caller : event;
+      const problem = `The handler of ${late.kind} is stopped, because it ran a query after it had returned for seq ${late.seq} of flow `
+        + `${JSON.stringify(late.flowId)}, so a write may be lost. Check that event's rows, correct the handler, and restart. ${AWAIT}`;
+      const callee = Object(this.#callees.get(late));
+      if (!this.stopped.has(callee)) this.stopped.set(callee, this.outage = problem);
+      logOnce(`${this.subscription}: ${problem}`, error);
     };
   }
 
@@ -91,6 +101,8 @@ export class Handlers<Db> {
     handler: Handler<Payload, Db>, { external, parse, schema, bigint }: HandlerOptions<Payload>,
   ): Handler<Record<string, unknown>, Db> {
     return async (event, db) => {
+      if (this.stopped.has(handler)) throw new Error(this.stopped.get(handler));
+      this.#callees.set(event, handler);
       const warn = (problem: string): void => this.#warnOnce(`the handler of ${event.kind} ${problem}`);
       if (schema == null && event.schema > 1) {
         warn(`names no version, and got version ${event.schema}. List those that it can read in its option schema`);

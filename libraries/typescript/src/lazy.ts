@@ -1,7 +1,9 @@
 // The queries of most ORMs run only when they are awaited, so a forgotten await would lose a write without an error.
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { types } from 'node:util';
 import { ENDED } from './errors.js';
 import { reportedLate, watches } from './unawaited.js';
+import { wrap } from './wrap.js';
 
 /** A query builder, with those that were derived from it. */
 interface Chain {
@@ -9,34 +11,57 @@ interface Chain {
   write?: string;
   /** Whether it has run, or was read in another way, such as for a subquery. */
   isUsed?: boolean;
+  /** Whether it began on the root object, where it may run after the transaction. */
+  isOnRoot?: boolean;
 }
 
 const WRITE = /^(insert|update|del|upsert|merge|increment|decrement|truncate|create(Many\w*)?$|\$executeRaw|execute$)/;
 /** A fragment such as `updated_at` is not one. */
 const STATEMENT = /^\s*(insert|update|delete|merge|truncate)\s/i;
+const NESTED = /^(\$?transaction|savepoint)$/;
 const HARMLESS = /^(is[A-Z]|to[A-Z]|Symbol\(|cancel$|off$|removeListener$)/;
 
-/** Gives `work` a view of the transaction, and throws if it has built a write there and not run it. Later queries are reported. */
+/** Follows a query that begins on the root object while a handler runs. */
+const onRoot = new AsyncLocalStorage<(call: () => unknown, method: string, parameters: unknown[]) => unknown>();
+
+/** Handlers get no view of the root object, so its methods are wrapped. Outside a handler, they are unchanged. */
+export function followRoot([owner, ...methods]: [object?, ...string[]] = []): void {
+  for (const method of methods.filter(name => typeof Object(owner)[name] === 'function')) {
+    wrap(owner, method, (call, ...parameters) => {
+      const follow = onRoot.getStore();
+      // Prisma's one method for all queries gets the operation as its second argument.
+      return follow ? follow(call, method.startsWith('_') ? String(parameters[1]?.action) : method, parameters) : call();
+    });
+  }
+}
+
+/** Gives `work` a view of the transaction, and throws if it has built a write and not run it. Later queries are reported. */
 export async function runningEveryWrite(db: object, work: (db: object) => Promise<void>): Promise<void> {
   const writes = new Set<Chain>();
   let hasEnded = false;
-  const called = (call: () => unknown, name: string, write: RegExp, chain: Chain = {}): unknown => {
+  const called = (call: () => unknown, method: string, [text]: unknown[], chain: Chain = {}): unknown => {
+    const isSql = (method === 'raw' || method === 'unsafe') && typeof text === 'string';
+    // A promise that has run may be kept for its result.
+    const isHarmless = chain.isOnRoot || HARMLESS.test(method) || (chain.isUsed && /^(then|catch|finally)$/.test(method));
     // The ORM refuses the query itself, with an error that does not name the cause.
-    if (hasEnded && !HARMLESS.test(name)) reportedLate(view, new Error(ENDED));
+    if (hasEnded && !isHarmless) reportedLate(view, new Error(ENDED));
     // A loop that leaves a cursor early does not wait for it to close.
-    if (/^(cursor|stream)$/.test(name)) Object.assign(watches.get(view) ?? {}, { mayQueue: true });
+    if (/^(cursor|stream)$/.test(method)) Object.assign(watches.get(view) ?? {}, { mayQueue: true });
     const result = call();
-    if (/^(get\w*|with)Repository$/.test(name)) return followed(result as object);
+    if (/^(get\w*|with)Repository$/.test(method)) return followed(result as object);
     // A prepared statement may be run for each of no items.
-    chain.isUsed ||= !isBuilder(result) || name === 'prepare';
+    chain.isUsed ||= !isBuilder(result) || method === 'prepare';
     if (!isBuilder(result)) return result;
-    if (write.test(name)) writes.add(Object.assign(chain, { write: name.trim().slice(0, 50) }));
+    const name = isSql ? text : method;
+    if ((isSql ? STATEMENT : WRITE).test(name)) writes.add(Object.assign(chain, { write: name.trim().slice(0, 50) }));
     return followed(result, chain);
   };
+  const withNestedView = (parameter: unknown): unknown =>
+    (typeof parameter === 'function' ? (nested: object) => parameter(followed(nested)) : parameter);
   const followed = (target: object, chain?: Chain): object => new Proxy(target, {
     // Knex's transaction is a function of a table, and that of postgres.js is a template tag.
     apply: (call, self, parameters) =>
-      called(() => Reflect.apply(call as () => unknown, self, parameters), parameters[0]?.raw?.[0] ?? '', STATEMENT),
+      called(() => Reflect.apply(call as () => unknown, self, parameters), 'raw', [parameters[0]?.raw?.[0] ?? '']),
     get(_, key, proxy) {
       const member = Reflect.get(target, key);
       if (typeof member === 'function' && key !== 'constructor') {
@@ -44,19 +69,20 @@ export async function runningEveryWrite(db: object, work: (db: object) => Promis
         const self = isPrismaModel(target) ? proxy : target;
         return new Proxy(member, {
           apply(call, _, parameters) {
-            const isSql = (key === 'raw' || key === 'unsafe') && typeof parameters[0] === 'string';
-            return called(() => Reflect.apply(call, self, parameters), isSql ? parameters[0] : String(key), isSql ? STATEMENT : WRITE, chain);
+            const passed = !chain && NESTED.test(String(key)) ? parameters.map(withNestedView) : parameters;
+            return called(() => Reflect.apply(call, self, passed), String(key), parameters, chain);
           },
         });
       }
       // This is all that Knex's transacting(trx) does with it.
-      if (hasEnded && key === 'client') reportedLate(view, new Error(ENDED));
+      if (hasEnded && key === 'client' && !chain) reportedLate(view, new Error(ENDED));
       if (chain && member !== undefined) chain.isUsed = true;
       return !chain && isPrismaModel(member) ? followed(member) : member;
     },
   });
   const view = followed(db);
-  await work(view).finally(() => (hasEnded = true));
+  await onRoot.run((call, ...rest) => (hasEnded ? call() : called(call, ...rest, { isOnRoot: true })), work, view)
+    .finally(() => (hasEnded = true));
   const forgotten = [...writes].find(chain => !chain.isUsed);
   if (forgotten) throw new Error(`A handler built a write (${forgotten.write}) that never ran. Await it, or its execute()`);
 }

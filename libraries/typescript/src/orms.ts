@@ -2,6 +2,7 @@
 import { types } from 'node:util';
 import { endOf } from './commits.js';
 import { codeOf, ENDED } from './errors.js';
+import { isPostgresJs3 } from './postgres3.js';
 
 type Work = (db: any) => Promise<void>;
 
@@ -11,6 +12,8 @@ interface KnownOrm {
   transaction(root: any, work: Work): Promise<unknown>;
   query(db: any, sql: string, values: string[]): Promise<any>;
   reset?(root: any, db?: any): unknown;
+  /** Returns an object, and those of its methods in which the root's lazy queries begin. */
+  builders?(root: any): [object, ...string[]];
 }
 
 const ENDING = /^\s*(commit|rollback|abort|end)\s*;?\s*$/i;
@@ -21,6 +24,7 @@ const prisma: KnownOrm = {
   // By default, Prisma would fail every handler that takes 5 seconds.
   transaction: (root, work) => root.$transaction(work, { maxWait: 60_000, timeout: 2 ** 31 - 1 }),
   query: (db, sql, values) => db.$queryRawUnsafe(sql, ...values),
+  builders: root => [root._originalClient ?? root, '_createPrismaPromise'],
 };
 
 const drizzle: KnownOrm = {
@@ -34,6 +38,7 @@ const drizzle: KnownOrm = {
   },
   query: (db, sql, params) => db.execute({ getSQL: () => ({ toQuery: () => ({ sql, params }) }) }),
   reset: (root, db) => root.$client?.begin && postgres.reset?.(root.$client, db?.session.client),
+  builders: root => [root, 'insert', 'update', 'delete', 'execute'],
 };
 
 const kysely: KnownOrm = {
@@ -42,26 +47,29 @@ const kysely: KnownOrm = {
   query: (db, sql, parameters) => db.withoutPlugins().executeQuery({
     sql, parameters, query: { kind: 'RawNode', sqlFragments: [sql], parameters: [] }, queryId: { queryId: 'inorder' },
   }),
+  builders: root => [root, 'insertInto', 'updateTable', 'deleteFrom', 'mergeInto'],
 };
 
 const knex: KnownOrm = {
   methods: ['raw', 'queryBuilder'],
   transaction: (root, work) => root.transaction(work),
   query: (db, sql, values) => db.raw(sql.replace(/\$(\d+)/g, ':p$1'), Object.fromEntries(values.map((value, at) => [`p${at + 1}`, value]))),
+  builders: root => [root.client, 'queryBuilder', 'raw'],
 };
 
 const postgres: KnownOrm = {
   methods: ['unsafe'],
   transaction: (root, work) => fenced(callback => root.begin(callback), (sql, fence) => work(fence(sql))),
   query: (db, sql, values) => db.unsafe(sql, values).execute(),
-  // Closing is graceful, and the next query connects again.
-  reset: (root, db) => Promise.all([db?.cancel?.(), root.close()]),
+  // Closing is graceful, and the next query connects again. Version 3 would never again use the connections that were not open.
+  reset: (root, db) => isPostgresJs3(root) || Promise.all([db?.cancel?.(), root.close()]),
 };
 
 const pgOrTypeOrm: KnownOrm = {
   methods: ['query'],
   transaction: (root, work) => root.transaction(work),
   query: (db, sql, values) => db.query(sql, values),
+  builders: root => [root, 'createQueryBuilder'],
 };
 
 /** Returns the functions of an `Adapter` for a root object or a transaction. */
@@ -77,6 +85,7 @@ export function adapterOf(root: any) {
   return {
     transaction: (work: Work) => orm.transaction(root, work),
     reset: (db?: any) => orm.reset?.(root, db),
+    builders: () => orm.builders?.(root),
     async query(db: any, sql: string, values: string[]): Promise<object[]> {
       if (db === root && hasEnded()) throw new Error('The transaction has ended, and another one may have its connection');
       const result = await orm.query(db, sql, values);

@@ -3,7 +3,7 @@ import { Adapter, select, type Orm } from './adapters.js';
 import { block, literal } from './blocks.js';
 import { currentActivity } from './drivers.js';
 import { codeOf, ENDED, isRefusedCommit, RULE } from './errors.js';
-import { runningEveryWrite } from './lazy.js';
+import { followRoot, runningEveryWrite } from './lazy.js';
 import { adapterOf } from './orms.js';
 import { handling } from './tracing.js';
 import { appended, assertFinished, logLate, reportedLate, watches, type Watch } from './unawaited.js';
@@ -29,6 +29,7 @@ export function failure(message: string): string {
 /** Returns an adapter whose transactions commit only when their work resolves, and otherwise throw. */
 export function guarded<Db>(root: Pool | Orm): Adapter<Db> {
   const { orm } = root instanceof Adapter ? root as Adapter<Db> : new Adapter<Db>(adapterOf(root));
+  if (!(root instanceof Adapter)) followRoot(adapterOf(root).builders());
   const adapter: Adapter<Db> = new Adapter({
     query: (db, sql, values) => orm.query(db, sql, values),
     reset: db => orm.reset?.(db),

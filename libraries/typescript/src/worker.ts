@@ -43,8 +43,6 @@ const NO_SUBSCRIPTION = '42704';
 
 /** Handles a subscription's events, in order within each flow. What a handler writes through `db` happens once. */
 export class Worker<Source extends Orm | Pool = Pool> extends Handlers<TransactionOf<Source>> {
-  /** Why events cannot be taken at present. */
-  outage: string | undefined;
   readonly #options: Required<WorkerOptions>;
   readonly #config: ClientConfig;
   readonly #orm: Adapter<TransactionOf<Source>> | undefined;
@@ -159,8 +157,9 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
         const isIdle = !await this.#handleBatch(pool);
         // A pooler can hide a restore or a failover.
         if (performance.now() > this.#subscribedAt + 60_000) await this.#subscribe(pool);
-        if (this.outage) this.#log('takes events again');
-        [this.outage, backoff] = [undefined, 0];
+        const stops = [...this.stopped.values()];
+        if (this.outage && !stops.includes(this.outage)) this.#log('takes events again');
+        [this.outage, backoff] = [stops.at(-1), 0];
         if (isIdle) await pause(this.#options.pollIntervalMs, woken);
       } catch (error) {
         if (this.#abandoning.signal.aborted) return;

@@ -24,6 +24,19 @@ async function drizzleOn(driver, url) {
   };
 }
 
+async function postgresJs(name, url) {
+  const { default: postgres } = await import(name);
+  const root = postgres(url, { transform: postgres.camel });
+  return {
+    root,
+    transaction: work => root.begin(work),
+    nested: (sql, work) => sql.savepoint(work),
+    insert: (sql, row) => sql`INSERT INTO handled ${sql(row)}`,
+    raw: (sql, text) => sql.unsafe(text),
+    close: () => root.end({ timeout: 0 }),
+  };
+}
+
 export const ORMS = {
   async pg(url) {
     const root = new pg.Pool({ connectionString: url });
@@ -107,18 +120,9 @@ export const ORMS = {
     };
   },
 
-  async 'postgres.js'(url) {
-    const { default: postgres } = await import('postgres');
-    const root = postgres(url, { transform: postgres.camel });
-    return {
-      root,
-      transaction: work => root.begin(work),
-      nested: (sql, work) => sql.savepoint(work),
-      insert: (sql, row) => sql`INSERT INTO handled ${sql(row)}`,
-      raw: (sql, text) => sql.unsafe(text),
-      close: () => root.end({ timeout: 0 }),
-    };
-  },
+  'postgres.js': url => postgresJs('postgres', url),
+
+  'postgres.js-3': url => postgresJs('postgres3', url),
 
   // The adapter is the one in docs/develop/typescript-orms.md.
   async sequelize(url) {

@@ -253,16 +253,24 @@ describe('a write that a handler builds', { concurrency: true }, () => {
       return [name, (...parameters) => void insert(...parameters), insert];
     }),
   ]) {
-    test(`fails the event unless it runs, alone or in another query: ${name}`, async t => {
-      const { row, rows, add, start, logged } = setUp(t);
-      const orm = await open(name, DATABASE_URL);
-      await add();
-      const worker = start(orm.orm, async ({ attempt }, tx) => (attempt === 1 ? forgotten : used)(orm, tx, row('a')));
-      await eventually(async () => (await rows()).length || logged.length > 1);
-      await worker.close().then(orm.close);
-      assert.deepEqual(await rows(), ['a'], logged.join());
-      assert.match(logged.join(), /built a write .* that never ran/);
-    });
+    for (const [place, within] of Object.entries({
+      'on its transaction': (orm, tx, work) => work(tx),
+      'in a nested transaction': (orm, tx, work) => orm.nested(tx, async nested => work(nested)),
+      // The root object of postgres.js is a function, which cannot be wrapped, and Prisma does not name its raw SQL.
+      ...!(name === 'postgres.js' || (name === 'prisma' && forgotten !== forget)) && { 'on the root object': (orm, tx, work) => work(orm.root) },
+    })) {
+      test(`${place} fails the event unless it runs, alone or in another query: ${name}`, async t => {
+        const { row, rows, add, start, status, logged } = setUp(t);
+        const orm = await open(name, DATABASE_URL);
+        await add();
+        let attempts = 0;
+        const worker = start(orm.orm, async (event, tx) => within(orm, tx, db => (++attempts === 1 ? forgotten : used)(orm, db, row('a'))));
+        await eventually(async () => attempts > 2 || (attempts && (await status()).lag === 0));
+        await worker.close().then(orm.close);
+        assert.deepEqual(await rows(), ['a'], logged.join());
+        assert.match(logged.join(), /built a write .* that never ran/);
+      });
+    }
   }
 });
 

@@ -46,6 +46,7 @@ export function setUp(t) {
     row: body => ({ subscription: flow, source: 'app', flowId: flow, seq: 0, body }),
     rows: async () => (await pool.query('SELECT body FROM handled WHERE flow_id = $1 ORDER BY body', [flow])).rows.map(row => row.body),
     seqs: async () => (await readEvents(pool, flow)).map(event => event.seq),
+    status: async () => JSON.parse(await consumer('GET', `/subscriptions/${flow}`)),
     add: (id = flow) => transaction(pool, db => append(db, id, `job.${flow}`)),
     start(orm, handler, { database = DATABASE_URL, ...options } = {}) {
       const log = (...parts) => logged.push(inspect(parts, { depth: 5, breakLength: Infinity }));

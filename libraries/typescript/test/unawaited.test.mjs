@@ -60,8 +60,8 @@ for (const name of Object.keys(ORMS)) {
       assert.deepEqual(await rows(), name === 'pg' ? ['a', 'b', 'c'] : []);
     });
 
-    test('a caught query after the commit is logged with its event', async t => {
-      const { flow, row, rows, add, start, logged } = setUp(t);
+    test('a caught query after the commit is logged with its event, and stops its handler', async t => {
+      const { flow, row, rows, add, start, status, logged } = setUp(t);
       const fetched = gate();
       let helper;
       await add();
@@ -75,15 +75,42 @@ for (const name of Object.keys(ORMS)) {
         }[name] ?? (() => orm.insert(tx, row('late')));
         helper = fetched.then(write).catch(ignore).then(write).catch(ignore);
       });
-      await eventually(() => Boolean(helper));
-      await worker.close();
+      await eventually(async () => helper && (await status()).lag === 0);
 
       fetched.open();
       await helper;
 
       assert.deepEqual([await rows(), logged.length], [[], 1]);
-      assert.match(logged[0], new RegExp(`seq 1 of flow "${flow}".*is lost`));
+      assert.match(worker.outage, new RegExp(`is stopped.*seq 1 of flow "${flow}".*may be lost`));
       assert.match(logged[0], AWAIT);
+
+      const [first, { outage }] = [helper, worker];
+      await add();
+      await eventually(async () => JSON.stringify(await status()).includes('is stopped'));
+      await worker.close();
+      assert.deepEqual([helper === first, worker.outage, (await status()).lag], [true, outage, 1]);
+      assert.doesNotMatch(logged.join(), /takes events again/);
+    });
+
+    test('a query after a failure stops no handler, even if an earlier event of its batch has succeeded', async t => {
+      const { row, rows, add, start } = setUp(t);
+      const fetched = gate();
+      let helper;
+      await transaction(pool, db => Promise.all([1, 2].map(() => append(db, row().flowId, `job.${row().flowId}`))));
+      const worker = start(orm.orm, async ({ seq }, tx) => {
+        if (seq !== 2 || helper) return orm.insert(tx, row(String(seq)));
+        helper = fetched.then(() => orm.insert(tx, row('late')));
+        await Promise.all([helper, Promise.reject(new Error('No stock'))]);
+      }, { batchSize: 2 });
+      await eventually(async () => (await rows()).length === 2);
+
+      fetched.open();
+      await assert.rejects(helper);
+
+      await add();
+      await eventually(async () => worker.outage || (await rows()).length === 3);
+      await worker.close();
+      assert.deepEqual([await rows(), worker.outage], [['1', '2', '3'], undefined]);
     });
 
     test('a row never commits without the appends that were not awaited', async t => {
@@ -209,6 +236,57 @@ for (const name of Object.keys(ORMS)) {
   });
 }
 
+test('a late query stops only its own handler, also for webhooks', async t => {
+  const { flow } = setUp(t);
+  captureErrors(t);
+  const fetched = gate();
+  let helper;
+  const webhooks = new Webhooks(pool, flow, { secrets: SECRET })
+    .on('job.a', async (event, db) => void (helper = fetched.then(() => db.query('SELECT')).catch(ignore)))
+    .on('job.b', async () => undefined);
+  await webhooks.receive(...signed(1));
+
+  fetched.open();
+  await helper;
+
+  assert.match(webhooks.outage, /job.a is stopped.*seq 1 of flow "A"/);
+  await assert.rejects(webhooks.receive(...signed(2)), { message: webhooks.outage });
+  assert.equal(await webhooks.receive(...signed(3, { event: { event_id: 'b', flow_id: 'B', kind: 'job.b', payload: {}, schema: 1, seq: 1 } })), true);
+});
+
+test("a handler may keep the promise of a Prisma query for later events", async t => {
+  const { row, rows, add, start, logged } = setUp(t);
+  const orm = await open('prisma', DATABASE_URL);
+  await add().then(() => add());
+  let cached;
+  const worker = start(orm.orm, async ({ seq }, tx) => {
+    await (cached ??= tx.handled.count());
+    await orm.insert(tx, row(String(seq)));
+  });
+  await eventually(async () => logged.length || (await rows()).length === 2);
+  await worker.close().then(orm.close);
+  assert.deepEqual([await rows(), logged], [['1', '2'], []]);
+});
+
+for (const name of ['knex', 'drizzle', 'prisma']) {
+  test(`a query of the root object may run after its handler: ${name}`, async t => {
+    const { add, start, status, logged } = setUp(t);
+    const [orm, fetched] = [await open(name, DATABASE_URL), gate()];
+    const read = { knex: root => root('handled').limit(1), drizzle: root => root.execute('SELECT 1'), prisma: root => root.handled.count() }[name];
+    let helper;
+    await add();
+    const worker = start(orm.orm, async () => {
+      const query = read(orm.root);
+      helper = fetched.then(() => query).then(() => read(orm.root));
+    });
+    await eventually(async () => helper && (await status()).lag === 0);
+    fetched.open();
+    await helper;
+    await worker.close().then(orm.close);
+    assert.deepEqual([worker.outage, logged], [undefined, []]);
+  });
+}
+
 test('transaction rolls back a helper that was not awaited, and logs a query after its commit', async t => {
   const { row, rows } = setUp(t);
   const [errors, orm, fetched] = [captureErrors(t), await open('pg', DATABASE_URL), gate()];
@@ -234,18 +312,20 @@ for (const pipeline of [false, true]) {
   });
 }
 
-test('a handler may leave a cursor of postgres.js early', async t => {
-  const { row, rows, add, start, logged } = setUp(t);
-  const orm = await open('postgres.js', DATABASE_URL);
-  await add();
-  const worker = start(orm.orm, async (event, sql) => {
-    await orm.insert(sql, row('a'));
-    for await (const [{ n }] of sql`SELECT generate_series(1, 9) AS n`.cursor()) if (n === 2) break;
+for (const name of ['postgres.js', 'postgres.js-3']) {
+  test(`a handler may leave a cursor early: ${name}`, async t => {
+    const { row, rows, add, start, logged } = setUp(t);
+    const orm = await open(name, DATABASE_URL);
+    await add();
+    const worker = start(orm.orm, async (event, sql) => {
+      await orm.insert(sql, row('a'));
+      for await (const [{ n }] of sql`SELECT generate_series(1, 9) AS n`.cursor()) if (n === 2) break;
+    });
+    await eventually(async () => logged.length || (await rows()).length);
+    await worker.close().then(orm.close);
+    assert.deepEqual([await rows(), logged], [['a'], []]);
   });
-  await eventually(async () => logged.length || (await rows()).length);
-  await worker.close().then(orm.close);
-  assert.deepEqual([await rows(), logged], [['a'], []]);
-});
+}
 
 test('the victim of a deadlock between appends gets its code, and cannot commit', async t => {
   const flows = [setUp(t).flow, setUp(t).flow];

@@ -35,6 +35,7 @@ public record Adapter(String name, List<String> command, int exitCode) {
                 "knex",
                 "typeorm",
                 "postgres.js",
+                "postgres.js-3",
                 "sequelize")
             .map(orm -> new Adapter(orm, List.of("env", "ORM=" + orm, "node", program), 0));
     return Stream.concat(Stream.of(plain), orms).toList();

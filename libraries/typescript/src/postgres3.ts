@@ -1,0 +1,40 @@
+/* eslint-disable @typescript-eslint/no-explicit-any -- No ORM is a dependency, so their objects have no types here. */
+// postgres.js 3 shows neither its queries nor the end of a transaction, so this watches the method that sends every query.
+import { channel } from 'node:diagnostics_channel';
+import { wrap } from './wrap.js';
+
+/** The queries of a transaction share one handler function. These are the handlers of ended ones. */
+const ended = new WeakSet<object>();
+
+export function isPostgresJs3(sql: any): boolean {
+  return 'canceller' in sql.unsafe('');
+}
+
+/** Starts the watching, and returns whether it has seen the end of the transaction that `sql` stands for. */
+export function watchPostgresJs3(sql: any): boolean {
+  if (!isPostgresJs3(sql)) return false;
+  const unsent = sql.unsafe('');
+  wrap(unsent.constructor.prototype, 'handle', function (handle) {
+    if (!this.executed) sending(this);
+    return handle();
+  });
+  return ended.has(unsent.handler);
+}
+
+/** Publishes what version 4 would, on channels of this package. */
+function sending(query: any): void {
+  const text = query.strings.join('?');
+  if (query.tagged && /^(commit|rollback)$/.test(text)) ended.add(query.handler);
+  const trace = { query: text, get connection(): number | null { return query.state?.pid ?? null; } };
+  const publish = (name: string): void => channel(`inorder:postgres:${name}`).publish(trace);
+  if (query.options.onexecute) return publish('transaction:start');
+  // A cursor replaces resolve and reject at each step, so its end would be missed.
+  if (query.cursorRows) return;
+  publish('query:start');
+  for (const method of ['resolve', 'reject']) {
+    wrap(query, method, settle => {
+      publish('query:asyncStart');
+      return settle();
+    });
+  }
+}
