@@ -1,8 +1,10 @@
 import asyncio
 import contextlib
+import contextvars
 import os
 import sys
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 
 import django
 import psycopg
@@ -273,6 +275,49 @@ def test_command_runs_the_workers_of_the_installed_apps(name, append, tmp_path, 
         with pytest.raises(ImproperlyConfigured, match="Several workers"):
             call_command("inorder_worker")
     assert sys.modules[f"{name}.inorder_handlers"].seen == [1]
+
+
+@pytest.mark.parametrize("use", [lambda db: db.cursor(), lambda db: inorder.append(db, "A", "job.a")])
+def test_late_use_of_db_on_another_thread_stops_the_handler_of_the_command(name, append, eventually, fails_with, use):
+    worker, handled = inorder.django.Worker(name), []
+    worker.on(f"job.{name}.a")(lambda event, db: transaction.on_commit(lambda: handled.append(db)))
+
+    def use_late():
+        try:
+            with contextlib.suppress(Exception):
+                use(eventually(lambda: handled)[0])
+            assert worker.outage
+            append("a")
+            return fails_with("is stopped")
+        finally:
+            worker.stop()
+
+    append("a")
+    with ThreadPoolExecutor() as threads:
+        failed = threads.submit(use_late)
+        call_command("inorder_worker")
+    assert failed.result() and len(handled) == 1
+
+
+@pytest.mark.parametrize("using", ["default", "pooled"])
+def test_hook_and_thread_may_write_after_the_handler(name, append, objects, rows, eventually, using):
+    worker = inorder.django.Worker(name, using=using)
+
+    def write(value):
+        with transaction.atomic(using):
+            objects.using(using).create(value=value)
+            inorder.django.append(f"{name}-reply", "job.a", using=using)
+        connections[using].close()
+
+    @worker.on(f"job.{name}.a")
+    def handle(event):
+        hooks, thread = contextvars.copy_context(), contextvars.copy_context()
+        transaction.on_commit(lambda: (hooks.run(write, 1), threads.submit(thread.run, write, 2)), using)
+
+    append("a")
+    with ThreadPoolExecutor() as threads, worker:
+        eventually(lambda: rows() == [1, 2] or worker.outage)
+    assert worker.outage is None
 
 
 def test_webhooks_record_commits_with_the_handlers_orm_writes(name, objects, rows, warnings):

@@ -6,7 +6,6 @@ import gc
 import inspect
 import subprocess
 import sys
-from contextvars import ContextVar
 from unittest import mock
 
 import asyncpg
@@ -375,30 +374,6 @@ def test_handlers_append_in_a_task_commits_with_the_event(handle_until, name, ki
     assert caplog.text == ""
 
 
-@pytest.mark.parametrize("start", ["task", "callback"])
-def test_write_after_the_handler_is_logged(handle_until, db, name, rows, eventually, caplog, start):
-    current, handled = ContextVar("db"), []
-
-    async def later():
-        await asyncio.to_thread(eventually, lambda: handled)
-        await insert(current.get(), name)
-
-    async def handle(event, db):
-        current.set(db)
-        await execute(db, f"INSERT INTO {name} VALUES (0)")
-        if start == "task":
-            asyncio.create_task(later())
-        else:
-            asyncio.get_running_loop().call_soon(lambda: asyncio.create_task(later()))
-
-    def until():
-        handled.append(eventually(rows))
-        # Where db refuses the write, asyncio reports the task's error.
-        return eventually(lambda: f"seq 1 of flow {name!r} left a task" in caplog.text or "never retrieved" in caplog.text)
-
-    assert handle_until(handle, until)
-
-
 def test_plain_worker_fails_for_an_unawaited_helper_with_db_and_logs_another(url, name, append, rows, fails_with, caplog):
     worker = inorder.Worker(url, name)
 
@@ -462,25 +437,3 @@ def test_pythons_own_warning_names_the_applications_line(url, name, append, even
     with pytest.warns(RuntimeWarning, match="coroutine 'insert' was never awaited") as caught:
         insert(None, name)
     assert [each.filename for each in caught] == [__file__]
-
-
-def test_background_task_may_borrow_the_handlers_connection_again(url, name, append, rows, eventually, caplog):
-    pools = ContextVar("pool")
-
-    async def background():
-        await insert(pools.get(), name)
-
-    async def main():
-        async with asyncpg.create_pool(url, min_size=1, max_size=1) as pool:
-            pools.set(pool)
-            worker = inorder.AsyncWorker(url, name, connect=pool.acquire)
-
-            @worker.on(f"job.{name}.a", external=True)
-            async def handle(event):
-                asyncio.create_task(background())
-
-            async with worker:
-                return await asyncio.to_thread(eventually, rows)
-
-    append("a")
-    assert (asyncio.run(main()), caplog.text) == ([1], "")

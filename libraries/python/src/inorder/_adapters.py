@@ -14,6 +14,8 @@ from weakref import WeakKeyDictionary
 
 from ._awaiting import done, entered, finish
 from ._driver import RELEASE, SAVEPOINT, Driver, Native, Values
+from ._frameworks import note_django_use
+from ._late import note_use
 
 _PARAMETER = re.compile(r"(?<!:):(\w+)")
 _IDLE, _ACTIVE = 0, 1  # libpq's transaction statuses
@@ -321,4 +323,5 @@ def driver_for(db: Any, *, is_async: bool) -> Driver:
         raise TypeError("Django's transactions block; call a function with atomic() and append in sync_to_async")
     if is_async and not driver.is_async:
         raise TypeError(f"{type(db)} blocks, so it needs a function without _async, or Worker")
+    (note_django_use if isinstance(driver, Django) else note_use)(driver.db)
     return driver

@@ -86,7 +86,6 @@ class BaseWorker(Handlers, ABC):
         concurrency, batch_size, poll_interval = given["concurrency"], given["batch_size"], given["poll_interval"]
         if not (1 <= concurrency <= 256 and 1 <= batch_size <= 1000 and 0 < poll_interval <= 3600):
             raise ValueError("concurrency must be 1 to 256, batch_size 1 to 1000, and poll_interval up to 3600 seconds")
-        self.outage: BaseException | None = None  # Why events cannot be taken at present.
         quoted(given["inbox"])
         self._own, self._connect = own, connect or own
         self._watchdog = Watchdog(own, self._report, self._timer)
@@ -122,7 +121,8 @@ class BaseWorker(Handlers, ABC):
             raise RuntimeError("A worker needs a handler, and cannot start while it is running")
         if self._run.jobs:
             self._run = self._new_run()
-        self._is_running, self._must_subscribe, self._subscribed_at, self.outage = True, True, 0.0, None
+        self._is_running, self._must_subscribe, self._subscribed_at = True, True, 0.0
+        self._outage, self._stopped = None, []
         observe_frameworks()
         for job in [self._listen, self._watch] + [self._work] * self._settings["concurrency"]:
             self._run.jobs.append((job, self._spawn(job, self._run)))
@@ -137,9 +137,9 @@ class BaseWorker(Handlers, ABC):
                 is_idle = not await self._handle_batch()
                 if time.monotonic() > self._subscribed_at + 60:  # A pooler can hide a restore or a failover.
                     await self._subscribe()
-                if self.outage:
+                if self._outage and not self._stopped:
                     log.warning("%s: takes events again", self.subscription)
-                self.outage, backoff = None, 0
+                self._outage, backoff = None, 0
                 if is_idle and not run.stopping.is_set():
                     await self._wait(run.woken, self._settings["poll_interval"])
             except _Replaced:
@@ -150,11 +150,11 @@ class BaseWorker(Handlers, ABC):
                 backoff = min(max(2 * backoff, 0.1), 5)
 
     def _report(self, error: BaseException) -> None:
-        if str(error) != str(self.outage):
+        if str(error) != str(self._outage):
             log.error("%s: cannot take events, and will retry: %s", self.subscription, str(error) or repr(error))
         # An outage may be a restore, which undoes kinds. A missing subscription alone was deleted on purpose.
         self._must_subscribe |= not (self._subscribed_at and sqlstate(error) == _NO_SUBSCRIPTION)
-        self.outage = error
+        self._outage = error
 
     async def _subscribe(self) -> None:
         async with self._own.single() as own:

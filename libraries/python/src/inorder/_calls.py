@@ -14,10 +14,6 @@ from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapProp
 
 log = logging.getLogger("inorder")
 W3C = TraceContextTextMapPropagator()
-_LATE_USE = (
-    "%s left a task that uses db after its handler has returned. Its writes are not in the event's transaction, and"
-    " may be lost; await the task in the handler"
-)
 
 
 @lru_cache(maxsize=1000)
@@ -34,6 +30,7 @@ class Call:
     db: Any
     connection: Any
     on_other_write: Callable[["Call", str, str], None]  # It gets the library, and the database's name.
+    on_late_use: Callable[[], None]  # It stops the handler.
     is_external: bool
     blocked_thread: int | None  # The thread that waits for the handler, unless that runs on the application's loop
     must_await_all: bool  # Whether a coroutine that is never awaited fails the event even if it does not have `db`
@@ -44,25 +41,17 @@ class Call:
     other_connections: set[int] = field(default_factory=set)  # the IDs of those that it has written on
     has_appended: bool = False
     is_over: bool = False
-    has_late_use: bool = False
+    has_failed: bool = False
 
     def note_write(self, connection: Any, library: str, database: str) -> None:
         # After the call, a pool may lend the same connection to a task that the handler has started.
-        if _id(connection) != _id(self.db if self.is_over else self.connection):
+        if self.is_over or _id(connection) != _id(self.connection):
             self.other_connections.add(_id(connection))
             self.on_other_write(self, library, database)
-        else:
-            self.note_use()
 
     def note_driver_write(self, connection: Any, library: str) -> None:
         if _id(connection) not in self.other_connections:  # A framework above the driver has the better remedy.
             self.note_write(connection, library, "")
-
-    def note_use(self) -> None:
-        """Call it when the handler's code uses `db`."""
-        if self.is_over and not self.has_late_use:
-            self.has_late_use = True
-            log.error(_LATE_USE, self.name)
 
     def is_on_own_loop(self) -> bool:
         """Returns whether the running loop ends with the call. The handler may have started it, as with asyncio.run."""

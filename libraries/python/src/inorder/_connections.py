@@ -5,13 +5,15 @@ import os
 import re
 from abc import ABC, abstractmethod
 from collections.abc import AsyncIterator, Callable
-from contextlib import AbstractAsyncContextManager, asynccontextmanager, suppress
+from contextlib import asynccontextmanager, suppress
 from typing import Any
 from urllib.parse import unquote, urlsplit
 
 from ._adapters import native_for
 from ._awaiting import done, entered
 from ._driver import Native
+from ._frameworks import observe_frameworks
+from ._late import borrowed, note_closed
 
 # Without these, a server that vanishes would hold a worker for hours.
 TIMEOUTS = {"connect_timeout": 10, "keepalives_idle": 30, "keepalives_interval": 10, "tcp_user_timeout": 60_000}
@@ -64,15 +66,23 @@ class Connections(ABC):
                 await _close(self._idle.pop())
 
 
-def borrow(connect: Callable[[], Any], *, is_async: bool) -> AbstractAsyncContextManager[Any]:
+@asynccontextmanager
+async def borrow(connect: Callable[[], Any], *, is_async: bool) -> AsyncIterator[Any]:
     """Lends a connection or session from the package's `Connections`, or from the application's `connect`."""
+    observe_frameworks()
     manager = connect()
     if not isinstance(connect, Connections) and not hasattr(manager, "__aenter__" if is_async else "__enter__"):
         raise TypeError(
             f"connect returned {type(manager)}, but must return a context manager: a blocking one for Worker and"
             " receive, or an asynchronous one for AsyncWorker and receive_async"
         )
-    return entered(manager)
+    # A sessionmaker and an engine make a new object each time. A scoped session or another function may not.
+    is_new = str(getattr(connect, "__module__", "")).startswith("sqlalchemy.") and not hasattr(connect, "registry")
+    async with entered(manager) as db:
+        with borrowed(db, is_private=is_new or isinstance(connect, Connections)):
+            yield db
+    if getattr(db, "closed", False) or (hasattr(type(db), "_protocol") and db.is_closed()):
+        note_closed(db)
 
 
 async def _close(db: Any) -> None:

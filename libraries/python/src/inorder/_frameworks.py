@@ -2,6 +2,7 @@
 
 import re
 import sys
+import threading
 from contextlib import suppress
 from functools import cache
 from itertools import product
@@ -10,6 +11,7 @@ from weakref import WeakKeyDictionary
 
 from ._calls import originating_call, warn_once
 from ._hooks import precede
+from ._late import note_loan, note_return, note_use, sync_db
 
 _WRITE = re.compile(
     r"(?:\s|/\*[^*]*\*/|--[^\n]*\n)*(?:WITH\b[^']*?[()]\s*)?"
@@ -34,6 +36,8 @@ def observe_frameworks() -> None:
         _observe_django()
     if sys.modules.get("psycopg"):
         _observe_psycopg()
+    if sys.modules.get("psycopg_pool"):
+        _observe_psycopg_pools()
     if sys.modules.get("asyncpg"):
         _observe_asyncpg()
 
@@ -41,13 +45,28 @@ def observe_frameworks() -> None:
 @cache
 def _observe_psycopg() -> None:
     """The classes of psycopg2 are written in C, and cannot be observed."""
-    from psycopg import AsyncCursor, Cursor
+    from psycopg import AsyncConnection, AsyncCursor, Connection, Cursor
 
-    for owner, name in product((Cursor, AsyncCursor), ("execute", "executemany", "copy")):
+    for owner, name in product((Cursor, AsyncCursor), ("execute", "executemany", "copy", "stream")):
         precede(owner, name, _before_psycopg_statement)
+    for connection in (Connection, AsyncConnection):
+        precede(connection, "cursor", lambda db, *_: note_use(db) if db.closed else None)
+        precede(connection, "transaction", note_use)
 
 
-def _before_psycopg_statement(cursor: Any, sql: Any = "", *_: object) -> None:
+@cache
+def _observe_psycopg_pools() -> None:
+    pools = sys.modules["psycopg_pool"]
+    for pool in (pools.ConnectionPool, pools.AsyncConnectionPool):
+        if hasattr(pool, "_check_connection"):  # From version 3.2, every loan starts with it.
+            precede(pool, "_check_connection", lambda _, db: note_loan(db))
+            # The application's `reset` runs in a thread or task of the pool.
+            precede(pool, "_reset_connection", lambda pool, db: note_return(db, is_shared=bool(pool._reset)))
+
+
+def _before_psycopg_statement(cursor: Any, sql: Any = None, *_: object) -> None:
+    if sql != "":  # A pool checks its idle connections with an empty statement.
+        note_use(cursor.connection)
     if call := originating_call():
         with suppress(Exception):  # psycopg reports a statement that it cannot compose.
             sql = sql.as_bytes(cursor) if hasattr(sql, "as_bytes") else sql
@@ -58,6 +77,7 @@ def _before_psycopg_statement(cursor: Any, sql: Any = "", *_: object) -> None:
 @cache
 def _observe_asyncpg() -> None:
     from asyncpg import Connection
+    from asyncpg.pool import PoolConnectionProxy
     from asyncpg.prepared_stmt import PreparedStatement
 
     for name in ("execute", "executemany", "fetch", "fetchmany", "fetchrow", "fetchval"):
@@ -65,8 +85,13 @@ def _observe_asyncpg() -> None:
             precede(Connection, name, _before_asyncpg_statement)
         if hasattr(PreparedStatement, name):
             precede(PreparedStatement, name, lambda it, *_: _before_asyncpg_statement(it._connection, it._query))
+            precede(PreparedStatement, name, lambda it, *_: note_use(it._connection))
     for name in ("copy_to_table", "copy_records_to_table"):
         precede(Connection, name, lambda db, *_: _before_asyncpg_statement(db, "COPY any FROM STDIN"))
+    for name in dir(Connection):
+        if name.startswith(("execute", "fetch", "copy", "cursor", "prepare", "transaction")):
+            precede(Connection, name, note_use)
+            precede(PoolConnectionProxy, name, note_use)
 
 
 def _before_asyncpg_statement(db: Any, sql: object = "", *_: object) -> None:
@@ -82,6 +107,13 @@ def _observe_django() -> None:
 
     precede(CursorWrapper, "_execute_with_wrappers", _before_django_statement)
     precede(BaseDatabaseWrapper, "on_commit", _note_django_write)  # Elsewhere, a hook would run in every attempt.
+    precede(BaseDatabaseWrapper, "cursor", note_django_use)
+
+
+def note_django_use(db: Any) -> None:
+    """On its own thread, Django's connection also serves on_commit hooks and later requests."""
+    if db._thread_ident != threading.get_ident() and not db.allow_thread_sharing:
+        note_use(db, is_private=True)
 
 
 def _before_django_statement(cursor: Any, sql: object, *_: object) -> None:
@@ -97,9 +129,11 @@ def _note_django_write(db: Any, *_: object) -> None:
 @cache
 def _listen_to_sqlalchemy() -> None:
     from sqlalchemy import event
-    from sqlalchemy.engine import Engine
+    from sqlalchemy.engine import Connection, Engine
 
     event.listen(Engine, "before_cursor_execute", _before_sqlalchemy_statement)
+    for name in ("execute", "scalar", "exec_driver_sql", "begin", "begin_nested"):
+        precede(Connection, name, note_use)
 
 
 def _before_sqlalchemy_statement(connection: Any, cursor: Any, sql: str, *_: object) -> None:
@@ -113,17 +147,13 @@ def _listen_to_sessions() -> None:
     from sqlalchemy.orm import Session
 
     event.listen(Session, "transient_to_pending", _on_added)
-    event.listen(Session, "after_transaction_create", _on_session_use)  # A closed session begins anew.
-
-
-def _on_session_use(session: Any, _: object) -> None:
-    if (call := originating_call()) and session is sync_db(call.db):
-        call.note_use()
+    # Adding or deleting an object calls the first of these, and every statement calls the second.
+    precede(Session, "_autobegin_t" if hasattr(Session, "_autobegin_t") else "_autobegin", note_use)
+    precede(Session, "_connection_for_bind", note_use)
 
 
 def _on_added(session: Any, instance: object) -> None:
     """An object that is added to another session and never flushed would be lost without a statement."""
-    _on_session_use(session, instance)
     if (call := originating_call()) and session is not sync_db(call.db):
         from sqlalchemy.exc import UnboundExecutionError
 
@@ -133,11 +163,6 @@ def _on_added(session: Any, instance: object) -> None:
             return
         if bind is bind.engine:  # A session on a connection may be in the event's transaction.
             call.note_write(None, "SQLAlchemy", str(bind.url.database))
-
-
-def sync_db(db: Any) -> Any:
-    """Returns the blocking session or connection behind an asynchronous one of SQLAlchemy."""
-    return getattr(db, "sync_connection", getattr(db, "sync_session", db))
 
 
 def note_append(db: Any, kind: str) -> None:

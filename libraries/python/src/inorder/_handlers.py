@@ -7,6 +7,7 @@ import threading
 from collections.abc import AsyncGenerator, Awaitable, Callable, Coroutine, Generator, Sequence
 from concurrent.futures import Future
 from dataclasses import dataclass, replace
+from functools import partial
 from itertools import product
 from types import SimpleNamespace
 from typing import Any, TypeVar, get_args, get_origin, get_type_hints
@@ -15,10 +16,11 @@ from opentelemetry import trace
 from pydantic import TypeAdapter
 
 from ._adapters import Django
-from ._calls import W3C, Call, running, warn_once
+from ._calls import W3C, Call, log, running, warn_once
 from ._driver import Driver
 from ._events import Event, parsed_payload
 from ._frameworks import observe_frameworks
+from ._late import lent_to
 from ._pools import protect_pools
 from ._tasks import observe_coroutines, on_own_loop, on_shared_loop
 
@@ -28,6 +30,10 @@ _UNFINISHED = (Awaitable, Future, Generator, AsyncGenerator)
 _OTHER_WRITE = (
     "{}: a handler writes through {} on another connection than the event's, so a retry or a crash repeats the write,"
     " and it is lost if nothing commits it. {}. If it is to another database, make it idempotent and pass external=True"
+)
+_STOPPED = (
+    "The handler of {} is stopped, because it used db after it had returned for seq {} of flow {!r}, so a write may be"
+    " lost. Check that event's rows, await every task in the handler, and restart"
 )
 _NEW_VERSION = (
     "{}: the handler of {} names no version, and gets version {} of the payload. Pass schema= to on() to say which"
@@ -74,6 +80,13 @@ class Handlers:
         self.subscription = subscription
         self._routes: dict[str, dict[int | None, Route]] = {}  # by kind, and then by version
         self._is_external = self._is_running = False
+        self._outage: BaseException | None = None
+        self._stopped: list[tuple[Callable[..., object], RuntimeError]] = []  # each handler with the reason
+
+    @property
+    def outage(self) -> BaseException | None:
+        """Why events cannot be handled at present. Let your health check fail unless it is None."""
+        return next((error for _, error in self._stopped), self._outage)
 
     def on(
         self, *kinds: str, external: bool = False, schema: int | Sequence[int] | None = None
@@ -106,6 +119,8 @@ class Handlers:
     async def _handle(self, event: Event[Any], db: Any, driver: Driver | None) -> bool:
         """Returns whether the handler has appended an event. A SQLite file has no driver."""
         route = self._route(event)
+        if error := self._why_stopped(route):
+            raise RuntimeError(*error.args)  # The traceback of a single instance would grow with each event.
         connection = (await driver.native()).db if driver else db
         thread = None if driver and driver.is_async else threading.get_ident()
         call = Call(
@@ -114,6 +129,7 @@ class Handlers:
             db=driver.db if driver else db,
             connection=connection,
             on_other_write=self._on_other_write,
+            on_late_use=partial(self._stop_handler, route, _STOPPED.format(event.kind, event.seq, event.flow_id)),
             is_external=route.is_external,
             blocked_thread=thread,
             must_await_all=not thread or isinstance(driver, Django),  # Django's ORM writes without `db`.
@@ -127,7 +143,7 @@ class Handlers:
         span = trace.get_tracer("inorder").start_as_current_span(
             f"handle {self.subscription}", parent, trace.SpanKind.CONSUMER, attributes
         )
-        with running(call), span:
+        with lent_to(call), running(call), span:
             typed = replace(event, payload=parsed_payload(route.payload, event.json))
             result = route.handler(typed, db) if route.takes_db else route.handler(typed)
             if driver and driver.is_async:
@@ -139,6 +155,14 @@ class Handlers:
             if any(isinstance(each, _UNFINISHED) for each in (result if isinstance(result, list) else [result])):
                 raise TypeError(f"The handler of {event.kind} returned {result!r} instead of finishing its work")
         return call.has_appended
+
+    def _why_stopped(self, route: Route) -> RuntimeError | None:
+        return next((error for handler, error in self._stopped if handler == route.handler), None)
+
+    def _stop_handler(self, route: Route, message: str) -> None:
+        if not self._why_stopped(route):
+            self._stopped.append((route.handler, RuntimeError(message)))
+            log.error("%s: %s", self.subscription, message)
 
     def _run_coroutine(self, coroutine: Coroutine[Any, Any, object]) -> object:
         return asyncio.run(coroutine)

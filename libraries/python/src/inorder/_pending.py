@@ -12,8 +12,8 @@ from ._adapters import Asyncpg, Psycopg, SqlAlchemy
 from ._awaiting import finish
 from ._coroutines import expect_await, refuse_if_discarded
 from ._driver import Driver, Native
-from ._frameworks import sync_db
 from ._hooks import precede, precede_exit
+from ._late import sync_db
 from ._sql import CANCELLED, forbid_commit, forbid_commit_if_aborted
 
 _REMEDY = "Write await append_async(...) inside the transaction, before its commit"

@@ -16,6 +16,8 @@ from ._driver import Driver
 from ._errors import InvalidWebhook
 from ._events import Event, payload_json
 from ._handlers import EVENT, Handlers
+from ._hooks import precede
+from ._late import note_use
 from ._sql import ENDED, guarded, query
 
 _CREATE = """CREATE TABLE IF NOT EXISTS inorder_webhook (subscription text, id text,
@@ -27,6 +29,14 @@ _LOCK_TABLE = "SELECT pg_advisory_xact_lock(hashtextextended('inorder_webhook', 
 _DENIED = {True: sqlite3.SQLITE_DENY, False: sqlite3.SQLITE_OK}
 _BUSY = "An earlier request for this flow is still being handled"
 _NOT_AWAITED = "{}: an event was not handled, and a 2xx response loses it. Write await receive_async(...), and then respond"
+
+
+class _SqliteConnection(sqlite3.Connection):
+    """The methods of its base class are written in C, and cannot be observed."""
+
+
+for _name in ("cursor", "execute", "executemany", "executescript"):
+    precede(_SqliteConnection, _name, partial(note_use, is_private=True))
 
 
 class Receiver(Handlers):
@@ -154,7 +164,8 @@ class Webhooks(Receiver):
     @contextmanager
     def _in_sqlite(self, event: Event[Any], key: dict[str, str]) -> Iterator[Any]:
         """Yields the connection, or None for a repeat. Only a handler that takes it holds the one write lock."""
-        with closing(sqlite3.connect(self._path, timeout=30, isolation_level=None, cached_statements=0)) as db:
+        db = sqlite3.connect(self._path, timeout=30, isolation_level=None, cached_statements=0, factory=_SqliteConnection)
+        with closing(db):
             if db.execute(_FIND, key).fetchall():
                 yield None
                 return
