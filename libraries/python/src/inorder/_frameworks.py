@@ -13,7 +13,7 @@ from ._calls import originating_call, warn_once
 from ._hooks import precede
 from ._late import note_loan, note_return, note_use, sync_db
 
-_WRITE = re.compile(
+WRITE = re.compile(
     r"(?:\s|/\*[^*]*\*/|--[^\n]*\n)*(?:WITH\b[^']*?[()]\s*)?"
     r"(?:INSERT\s+INTO|UPDATE|DELETE\s+FROM|MERGE\s+INTO|TRUNCATE|COPY\s+[^\s(]+\s*(?:\([^)]*\)\s*)?FROM)\s",
     re.IGNORECASE,
@@ -67,11 +67,14 @@ def _observe_psycopg_pools() -> None:
 def _before_psycopg_statement(cursor: Any, sql: Any = None, *_: object) -> None:
     if sql != "":  # A pool checks its idle connections with an empty statement.
         note_use(cursor.connection)
-    if call := originating_call():
-        with suppress(Exception):  # psycopg reports a statement that it cannot compose.
-            sql = sql.as_bytes(cursor) if hasattr(sql, "as_bytes") else sql
-            if _WRITE.match(sql.decode("latin-1") if isinstance(sql, bytes) else sql):
-                call.note_driver_write(cursor.connection, "psycopg")
+    if (call := originating_call()) and WRITE.match(psycopg_text(cursor, sql)):
+        call.note_driver_write(cursor.connection, "psycopg")
+
+
+def psycopg_text(cursor: Any, sql: Any) -> str:
+    with suppress(Exception):  # psycopg reports a statement that it cannot compose.
+        sql = sql.as_bytes(cursor) if hasattr(sql, "as_bytes") else sql
+    return sql.decode("latin-1") if isinstance(sql, bytes) else str(sql)
 
 
 @cache
@@ -95,7 +98,7 @@ def _observe_asyncpg() -> None:
 
 
 def _before_asyncpg_statement(db: Any, sql: object = "", *_: object) -> None:
-    if (call := originating_call()) and isinstance(sql, str) and _WRITE.match(sql):
+    if (call := originating_call()) and isinstance(sql, str) and WRITE.match(sql):
         call.note_driver_write(db, "asyncpg")
 
 
@@ -117,7 +120,7 @@ def note_django_use(db: Any) -> None:
 
 
 def _before_django_statement(cursor: Any, sql: object, *_: object) -> None:
-    if originating_call() and isinstance(sql, str) and _WRITE.match(sql):
+    if originating_call() and isinstance(sql, str) and WRITE.match(sql):
         _note_django_write(cursor.db)
 
 
@@ -137,7 +140,7 @@ def _listen_to_sqlalchemy() -> None:
 
 
 def _before_sqlalchemy_statement(connection: Any, cursor: Any, sql: str, *_: object) -> None:
-    if (call := originating_call()) and _WRITE.match(sql):
+    if (call := originating_call()) and WRITE.match(sql):
         call.note_write(connection.connection.driver_connection, "SQLAlchemy", str(connection.engine.url.database))
 
 

@@ -9,6 +9,7 @@ from typing_extensions import Unpack
 
 from ._adapters import driver_for
 from ._awaiting import finish
+from ._blocks import appending
 from ._calls import current_call, current_traceparent
 from ._coroutines import coroutine_function
 from ._definitions import check_payload
@@ -70,7 +71,7 @@ async def _append(
 ) -> int:
     if await driver.lacks_transaction():
         raise RuntimeError(_AUTOCOMMIT)
-    async with driver.exclusive():
+    async with driver.exclusive(), appending(driver, event[1]):
         try:
             values = arguments(*event, **options)
             await check_payload(driver, quoted(outbox), values)
