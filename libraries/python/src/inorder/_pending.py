@@ -113,32 +113,37 @@ def _observed_owners(driver: Driver) -> list[Any]:
     return [each for each in (db, getattr(db, "bind", None)) if hasattr(each, "in_transaction")]
 
 
-def _before_end(adapter: type[Driver], db: Any, sql: object = "END", *_: object) -> Awaitable[None] | None:
-    async def settle(*, commits: bool) -> None:
-        appends = [*_pending[db]]
-        if await _settle(db):
-            await forbid_commit(adapter(db), _NOT_AWAITED)
-        if commits and any(each.was_cancelled for each in appends):
-            await forbid_commit_if_aborted(adapter(db))
-            await refuse_cancelled(appends)
-
-    async def before_savepoint(command: str) -> None:
-        if command != "SAVEPOINT":
-            await _wait_for_running(db)
-        # The refusal belongs to the level in which the append was cancelled, so that a rollback of that removes it.
-        await refuse_cancelled([*_pending[db]])
-        for append in [each for each in _pending[db] if each.was_cancelled and command == "ROLLBACK"]:
-            append.forget()
-
-    async def refuse_cancelled(appends: list[_Append]) -> None:
-        if any(each.was_cancelled and not each.is_optional for each in appends):
-            await forbid_commit(adapter(db), CANCELLED)
-
+def _before_statement(adapter: type[Driver], db: Any, sql: object = "END", *_: object) -> Awaitable[None] | None:
+    """Returns what must happen before a statement that ends the transaction, or that begins or ends a savepoint."""
     if not (_pending.get(db) and isinstance(sql, str)):
         return None
     if _END.match(sql):
-        return settle(commits=bool(_COMMIT.match(sql)))
-    return before_savepoint(match[1].upper()) if (match := _SAVEPOINT.match(sql)) else None
+        return _before_end(adapter(db), commits=bool(_COMMIT.match(sql)))
+    return _before_savepoint(adapter(db), match[1].upper()) if (match := _SAVEPOINT.match(sql)) else None
+
+
+async def _before_end(driver: Driver, *, commits: bool) -> None:
+    appends = [*_pending[driver.db]]
+    if await _settle(driver.db):
+        await forbid_commit(driver, _NOT_AWAITED)
+    if commits and any(each.was_cancelled for each in appends):
+        await forbid_commit_if_aborted(driver)
+        await _refuse_cancelled(driver, appends)
+
+
+async def _before_savepoint(driver: Driver, command: str) -> None:
+    if command != "SAVEPOINT":
+        await _wait_for_running(driver.db)
+    # The refusal belongs to the level in which the append was cancelled, so that a rollback of that removes it.
+    await _refuse_cancelled(driver, [*_pending[driver.db]])
+    if command == "ROLLBACK":
+        for append in [each for each in _pending[driver.db] if each.was_cancelled]:
+            append.forget()
+
+
+async def _refuse_cancelled(driver: Driver, appends: list[_Append]) -> None:
+    if any(each.was_cancelled and not each.is_optional for each in appends):
+        await forbid_commit(driver, CANCELLED)
 
 
 @cache
@@ -150,12 +155,12 @@ def _observe_psycopg() -> None:
             sql = "ROLLBACK" if error else "END"
         else:
             sql = "ROLLBACK TO block" if error or block.force_rollback else "RELEASE"
-        return None if hasattr(block, "is_inorders_read") else _before_end(Psycopg, block.connection, sql)
+        return None if hasattr(block, "is_inorders_read") else _before_statement(Psycopg, block.connection, sql)
 
-    precede(AsyncConnection, "commit", partial(_before_end, Psycopg))
-    precede(AsyncConnection, "rollback", lambda db: _before_end(Psycopg, db, "ROLLBACK"))
-    precede(AsyncCursor, "execute", lambda cursor, sql="", *_: _before_end(Psycopg, cursor.connection, sql))
-    precede(AsyncTransaction, "__aenter__", lambda block: _before_end(Psycopg, block.connection, "SAVEPOINT"))
+    precede(AsyncConnection, "commit", partial(_before_statement, Psycopg))
+    precede(AsyncConnection, "rollback", lambda db: _before_statement(Psycopg, db, "ROLLBACK"))
+    precede(AsyncCursor, "execute", lambda cursor, sql="", *_: _before_statement(Psycopg, cursor.connection, sql))
+    precede(AsyncTransaction, "__aenter__", lambda block: _before_statement(Psycopg, block.connection, "SAVEPOINT"))
     precede_exit(AsyncTransaction, before_exit)
 
 
@@ -163,7 +168,7 @@ def _observe_psycopg() -> None:
 def _observe_asyncpg() -> None:
     from asyncpg import Connection
 
-    precede(Connection, "execute", lambda db, sql="", *_: _before_end(Asyncpg, db, sql))  # Its blocks use it too.
+    precede(Connection, "execute", lambda db, sql="", *_: _before_statement(Asyncpg, db, sql))  # Its blocks use it too.
 
 
 @cache
