@@ -28,8 +28,8 @@ async def run(db, name, steps):
         elif step in ("commit", "rollback"):
             await done(getattr(db, step)())
         else:
-            sql = {"row": f"INSERT INTO {name} VALUES (1)", "read": f"SELECT * FROM {name}", "function": "SELECT now()"}
-            await done(db.execute(sql[step]))
+            sql = {"row": f"INSERT INTO {name} VALUES (1)", "read": f"SELECT * FROM {name}"}
+            await done(db.execute(sql.get(step, step)))
 
 
 @pytest.fixture(params=[psycopg.Connection, psycopg.AsyncConnection])
@@ -48,6 +48,7 @@ def warnings_of(request, url, name, rows, warnings):
     [
         [["append"], "row", "row", "rollback", ["append"], "row"],
         [["read", "append", "append"], "read", "row"],
+        [["SELECT count(*) FROM pg_am WHERE oid IN (1)", "append"], "row"],
         [["row"], ["append"], "append"],
     ],
     ids=str,
@@ -62,7 +63,10 @@ def test_write_after_a_block_that_has_committed_only_events_warns_once(warnings_
     [
         [["row", "append"], "row"],
         [["append", "row"], "row"],
-        [["function", "append"], "row"],
+        [["SELECT txid_current()", "append"], "row"],
+        [["SELECT * FROM txid_current()", "append"], "row"],
+        [["SELECT * FROM pg_catalog.txid_current ()", "append"], "row"],
+        [["SELECT txid_current() FROM pg_am", "append"], "row"],
         [["append"], "read"],
         [["append"], ["row"]],
         [["append"], "commit", "row"],

@@ -16,8 +16,9 @@ from ._driver import Driver
 from ._frameworks import WRITE, psycopg_text
 from ._hooks import precede
 
-# A SELECT without FROM usually calls a function, which may write.
 _READ = re.compile(r"\s*(?:(?:SELECT|WITH)\b.*\bFROM|SET|SAVEPOINT|RELEASE|ROLLBACK)\b", re.IGNORECASE | re.DOTALL)
+# A function may write, and a SELECT without FROM usually calls one too.
+_FUNCTION = re.compile(r'[\w"](?<!\bcount)\(|\bFROM\s+[\w."]+\s+\(', re.IGNORECASE)
 _HAS_WRITTEN = "SELECT pg_current_xact_id_if_assigned() IS NOT NULL"
 _COMMITTED_ALONE = (
     "The event {} was committed without the writes that follow it, so a rollback would leave it. `with db.transaction()`"
@@ -89,7 +90,7 @@ def _before_statement(cursor: Any, sql: object = "", *_: object) -> None:
     if not db.autocommit and (state := _states.get(db.pgconn)):
         text = psycopg_text(cursor, sql)
         if db._num_transactions:
-            state.has_write = state.has_write or bool(WRITE.match(text)) or not _READ.match(text)
+            state.has_write = state.has_write or not _READ.match(text) or bool(WRITE.match(text) or _FUNCTION.search(text))
         elif state.committed and WRITE.match(text):
             _warn(db)
 
