@@ -3,8 +3,10 @@
 import asyncio
 import contextlib
 import contextvars
+import sqlite3
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
+from unittest import mock
 
 import asyncpg
 import psycopg
@@ -298,3 +300,40 @@ def test_fastapis_background_task_may_use_the_requests_session(url, name, connec
 
     TestClient(app).post("/hooks")
     assert (webhooks.outage, rows()) == (None, [0, 1])
+
+
+def test_outage_can_be_assigned_and_patched(url, name):
+    worker, error = inorder.Worker(url, name), OSError()
+    with mock.patch.object(worker, "outage", error):
+        assert worker.outage is error
+    assert worker.outage is None
+    worker.outage = error
+    assert worker.outage is error
+
+
+def test_late_write_through_a_cursor_of_sqlite_raises(name, tmp_path):
+    webhooks, cursors = inorder.Webhooks(tmp_path / "db", name, secrets=SECRET), []
+    webhooks.on("job.*")(lambda event, db: cursors.append(db.execute(f"CREATE TABLE {name} (value)")))
+    webhooks.receive(*signed(1))
+    with pytest.raises(sqlite3.ProgrammingError, match="closed"):
+        insert(cursors[0], name)
+
+
+@pytest.mark.parametrize("library", ["asyncpg pool"])
+def test_late_write_through_a_statement_or_cursor_of_an_asyncpg_pool_raises(on_async_worker, url, name, rows):
+    sql, uses = f"INSERT INTO {name} VALUES (1) RETURNING 1", []
+
+    @on_async_worker
+    async def _(worker, connect):
+        webhooks = inorder.Webhooks(url, name, secrets=SECRET, connect=connect)
+
+        @webhooks.on("job.*")
+        async def handle(event, db):
+            uses.extend([(await db.prepare(sql)).fetch, (await db.cursor(sql)).fetchrow])
+
+        await webhooks.receive_async(*signed(1))
+        for use in uses:
+            with pytest.raises(asyncpg.InterfaceError, match="released"):
+                await use()
+
+    assert (rows(), len(uses)) == ([], 2)

@@ -88,6 +88,14 @@ class Handlers:
         """Why events cannot be handled at present. Let your health check fail unless it is None."""
         return next((error for _, error in self._stopped), self._outage)
 
+    @outage.setter
+    def outage(self, error: BaseException | None) -> None:
+        self._outage = error  # A stopped handler stays stopped, and is still reported.
+
+    @outage.deleter
+    def outage(self) -> None:
+        self._outage = None  # mock.patch undoes its assignment this way.
+
     def on(
         self, *kinds: str, external: bool = False, schema: int | Sequence[int] | None = None
     ) -> Callable[[Handler], Handler]:
