@@ -6,6 +6,7 @@ import contextvars
 import sqlite3
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
+from itertools import product
 from unittest import mock
 
 import asyncpg
@@ -28,7 +29,7 @@ POOLS = [
     *("psycopg pool", "asyncpg pool", "Session psycopg", "Session asyncpg", "Connection psycopg", "Connection asyncpg"),
 ]
 ASYNCHRONOUS = ["psycopg own", "asyncpg own", "psycopg closed", "asyncpg closed", *POOLS]
-BLOCKING = ["psycopg own", "psycopg closed", "psycopg pool", "Session psycopg", "Session psycopg2", "Connection psycopg"]
+PRIVATE = ["psycopg own", "psycopg closed", "Session psycopg", "Session psycopg2", "Connection psycopg"]
 current = contextvars.ContextVar("db")  # The worker would wait for a task that refers to db.
 
 
@@ -135,8 +136,7 @@ def test_late_write_of_a_task_stops_the_handler(on_async_worker, name, append, r
     assert (rows(), len(tasks)) == ([0], 1)
 
 
-@pytest.mark.parametrize("library", BLOCKING)
-@pytest.mark.parametrize("has_context", [False, True])
+@pytest.mark.parametrize(("library", "has_context"), [*product(PRIVATE, (False, True)), ("psycopg pool", True)])
 def test_late_write_of_a_thread_stops_the_handler(url, name, connect, rows, has_context):
     webhooks, left = inorder.Webhooks(url, name, secrets=SECRET, connect=connect), []
 

@@ -11,7 +11,7 @@ from weakref import WeakKeyDictionary
 
 from ._calls import originating_call, warn_once
 from ._hooks import precede
-from ._late import note_loan, note_return, note_use, sync_db
+from ._late import note_loan, note_use, sync_db
 
 WRITE = re.compile(
     r"(?:\s|/\*[^*]*\*/|--[^\n]*\n)*(?:WITH\b[^']*?[()]\s*)?"
@@ -60,8 +60,6 @@ def _observe_psycopg_pools() -> None:
     for pool in (pools.ConnectionPool, pools.AsyncConnectionPool):
         if hasattr(pool, "_check_connection"):  # From version 3.2, every loan starts with it.
             precede(pool, "_check_connection", lambda _, db: note_loan(db))
-            # The application's `reset` runs in a thread or task of the pool.
-            precede(pool, "_reset_connection", lambda pool, db: note_return(db, is_shared=bool(pool._reset)))
 
 
 def _before_psycopg_statement(cursor: Any, sql: Any = None, *_: object) -> None:

@@ -17,8 +17,9 @@ _REFUSED = "db was used after its handler had ended, outside the event's transac
 class _Loan:
     """Who has a connection or session. It must not refer to a call, which would keep its key alive."""
 
+    is_private: bool = False  # Whether no one but the package can borrow it
     is_known: bool = False  # Whether the package sees everyone who borrows it
-    is_shared: bool = True  # Whether the application may be using it rightly
+    is_held: bool = False  # Whether the package has it now
     borrower: object = None  # `on_late_use` of the call whose task has borrowed it
     runner: int = 0  # the task or thread in which the package uses it
     on_late_use: Callable[[], None] | None = None  # that of its last call, unless another one is running
@@ -49,12 +50,7 @@ def _runner() -> int:
 def note_loan(db: Any) -> None:
     """Call it when a pool lends the connection, which may have been an earlier handler's `db`."""
     loan, call = _loan(db), originating_call()
-    loan.is_known, loan.is_shared, loan.borrower = True, True, call and call.on_late_use
-
-
-def note_return(db: Any, *, is_shared: bool) -> None:
-    loan = _loan(db)
-    loan.is_shared, loan.borrower = is_shared, None
+    loan.is_known, loan.borrower = True, call and call.on_late_use
 
 
 @contextmanager
@@ -63,17 +59,17 @@ def borrowed(db: Any, *, is_private: bool) -> Iterator[None]:
     if is_private:
         note_loan(db)
     loan = _loan(db)
-    loan.is_shared, loan.runner = False, _runner()
+    loan.is_private, loan.is_held, loan.runner = is_private, True, _runner()
     try:
         yield
     finally:
-        loan.is_shared = not is_private  # The rest of the application's `connect` may use it in any task.
+        loan.is_held = False  # The rest of the application's `connect` may use it in any task.
 
 
 def note_closed(db: Any) -> None:
     """Call it when `connect` has closed the connection, so that no one can borrow it again."""
     loan = _loan(db)
-    loan.is_known, loan.is_shared, loan.borrower = True, False, None
+    loan.is_private, loan.is_known, loan.borrower = True, True, None
 
 
 @contextmanager
@@ -100,11 +96,12 @@ def note_use(db: Any, *_: object, is_private: bool = False) -> None:
     loan = _loans[key] if key in _loans else _Loan()  # `get` raises for the proxy of an asyncpg pool
     if call and key is _key(call.db):
         # A pool lends a driver's connection again, but makes a new session or proxy for each borrower.
-        may_be_lent_again = loan.is_shared and call.db is call.connection
+        # A scoped session also serves the next job of the handler's thread.
+        may_be_lent_again = not loan.is_held and (call.db is call.connection or _runner() == call.blocked_thread)
         is_stale = loan.borrower is not call.on_late_use if loan.is_known else not may_be_lent_again
         on_late_use = _reaction(call) if call.is_over and (is_private or is_stale) else None
-    else:  # A thread or task that has not inherited the call
-        on_late_use = loan.on_late_use if (is_private or not loan.is_shared) and loan.runner != _runner() else None
+    else:  # Without the call, this looks like the application's own use of anything that it shares.
+        on_late_use = loan.on_late_use if (is_private or loan.is_private) and loan.runner != _runner() else None
     if on_late_use:
         on_late_use()
         raise RuntimeError(_REFUSED)
