@@ -41,7 +41,7 @@ async def appending(driver: Driver, kind: str) -> AsyncIterator[None]:
     db = driver.db
     if not isinstance(driver, Psycopg) or db.autocommit or current_call():
         yield
-    elif not db._num_transactions:
+    elif not getattr(db, "_num_transactions", 0):
         yield
         _warn(db)
     else:
@@ -81,7 +81,7 @@ def _before_block(block: Any) -> None:
 
 
 def _before_commit(block: Any) -> None:
-    if block._outer_transaction and (state := _states.get(block.pgconn)) and not state.has_write:
+    if getattr(block, "_outer_transaction", False) and (state := _states.get(block.pgconn)) and not state.has_write:
         state.committed = state.appended or state.committed
 
 

@@ -58,8 +58,7 @@ def _observe_psycopg() -> None:
 def _observe_psycopg_pools() -> None:
     pools = sys.modules["psycopg_pool"]
     for pool in (pools.ConnectionPool, pools.AsyncConnectionPool):
-        if hasattr(pool, "_check_connection"):  # From version 3.2, every loan starts with it.
-            precede(pool, "_check_connection", lambda _, db: note_loan(db))
+        precede(pool, "_check_connection", lambda _, db, *__: note_loan(db))  # From version 3.2, every loan has one.
 
 
 def _before_psycopg_statement(cursor: Any, sql: Any = None, *_: object) -> None:
@@ -82,11 +81,9 @@ def _observe_asyncpg() -> None:
     from asyncpg.prepared_stmt import PreparedStatement
 
     for name in ("execute", "executemany", "fetch", "fetchmany", "fetchrow", "fetchval"):
-        if hasattr(Connection, name):
-            precede(Connection, name, _before_asyncpg_statement)
-        if hasattr(PreparedStatement, name):
-            precede(PreparedStatement, name, lambda it, *_: _before_asyncpg_statement(it._connection, it._query))
-            precede(PreparedStatement, name, lambda it, *_: note_use(it._connection))
+        precede(Connection, name, _before_asyncpg_statement)
+        precede(PreparedStatement, name, lambda it, *_: _before_asyncpg_statement(it._connection, it._query))
+        precede(PreparedStatement, name, lambda it, *_: note_use(it._connection))
     for name in ("copy_to_table", "copy_records_to_table"):
         precede(Connection, name, lambda db, *_: _before_asyncpg_statement(db, "COPY any FROM STDIN"))
     for name in dir(Connection):
@@ -113,7 +110,7 @@ def _observe_django() -> None:
 
 def note_django_use(db: Any) -> None:
     """On its own thread, Django's connection also serves on_commit hooks and later requests."""
-    if db._thread_ident != threading.get_ident() and not db.allow_thread_sharing:
+    if getattr(db, "_thread_ident", None) not in (None, threading.get_ident()) and not db.allow_thread_sharing:
         note_use(db, is_private=True)
 
 

@@ -9,7 +9,8 @@ from typing import Any
 
 def precede(owner: Any, name: str, check: Callable[..., Any]) -> None:
     """Makes a method pass its positional arguments to `check` first. An `async def` awaits what that returns."""
-    method = getattr(owner, name)
+    if not (method := getattr(owner, name, None)):
+        return  # This version of the library lacks it.
 
     def checked(*arguments: Any, **options: Any) -> Any:
         check(*arguments)

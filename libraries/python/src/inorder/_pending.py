@@ -151,7 +151,7 @@ def _observe_psycopg() -> None:
     from psycopg import AsyncConnection, AsyncCursor, AsyncTransaction
 
     def before_exit(block: Any, error: object = None, *_: object) -> Awaitable[None] | None:
-        if block._outer_transaction:
+        if getattr(block, "_outer_transaction", False):
             sql = "ROLLBACK" if error else "END"
         else:
             sql = "ROLLBACK TO block" if error or block.force_rollback else "RELEASE"
