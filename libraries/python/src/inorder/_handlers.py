@@ -6,6 +6,7 @@ import re
 import threading
 from collections.abc import AsyncGenerator, Awaitable, Callable, Coroutine, Generator, Sequence
 from concurrent.futures import Future
+from contextlib import nullcontext
 from dataclasses import dataclass, replace
 from functools import partial
 from itertools import product
@@ -23,6 +24,7 @@ from ._frameworks import observe_frameworks
 from ._late import lent_to
 from ._pools import protect_pools
 from ._tasks import observe_coroutines, on_own_loop, on_shared_loop
+from ._threads import finishing_threads
 
 Handler = TypeVar("Handler", bound=Callable[[Event[Any]], object] | Callable[[Event[Any], Any], object])
 EVENT: TypeAdapter[Event[Any]] = TypeAdapter(Event[Any])
@@ -151,7 +153,7 @@ class Handlers:
         span = trace.get_tracer("inorder").start_as_current_span(
             f"handle {self.subscription}", parent, trace.SpanKind.CONSUMER, attributes
         )
-        with lent_to(call), running(call), span:
+        with lent_to(call), running(call), span, finishing_threads(call) if thread else nullcontext():
             typed = replace(event, payload=parsed_payload(route.payload, event.json))
             result = route.handler(typed, db) if route.takes_db else route.handler(typed)
             if driver and driver.is_async:

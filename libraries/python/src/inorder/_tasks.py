@@ -1,23 +1,19 @@
 """Keeps the tasks and coroutines that a handler starts within its transaction."""
 
 import asyncio
-import gc
 import re
 import traceback
 import warnings
 from collections.abc import Awaitable, Callable
-from contextvars import Context
 from functools import cache, partial
-from types import CoroutineType, FrameType, FunctionType, ModuleType
 from typing import Any
 
 from ._calls import Call, current_call, log, originating_call
 from ._hooks import precede
 from ._pools import OTHER_LOOP
+from ._references import refers_to
 
-_TIMEOUT = 5
-_REFERENCES_DEPTH = 8
-_SHARED = (type, ModuleType, FrameType, Context, asyncio.AbstractEventLoop, asyncio.Future)  # These lead everywhere.
+TIMEOUT = 5
 _LEFT = "The handler returned, but left {} running; await or cancel its tasks"
 _UNNOTICED = "A task that the handler has not awaited raised {!r}; await it, or catch the error inside the task"
 _NOT_AWAITED = "called {}() without await, so it never ran; await it"
@@ -47,7 +43,7 @@ def _on_gather(future: asyncio.Future[Any], *_: object) -> None:
 def _on_dropped(coroutine: Any) -> None:
     if call := originating_call():
         message = _NOT_AWAITED.format(coroutine.__qualname__)
-        if not call.is_over and (call.must_await_all or _has(coroutine, call.db)):
+        if not call.is_over and (call.must_await_all or refers_to(coroutine, call.db)):
             call.mistake = call.mistake or RuntimeError(f"The handler {message}")
         else:
             log.error("%s %s", call.name, message)
@@ -99,7 +95,7 @@ async def on_shared_loop(handler: Awaitable[object], call: Call, db: Any) -> obj
     """
 
     def using_db() -> set[asyncio.Task[Any]]:
-        return {task for task in call.tasks if not task.done() and _has(task.get_coro(), db)}
+        return {task for task in call.tasks if not task.done() and refers_to(task.get_coro(), db)}
 
     _record_tasks()
     try:
@@ -111,13 +107,13 @@ async def on_shared_loop(handler: Awaitable[object], call: Call, db: Any) -> obj
         if left := using_db():  # `gather` leaves the others running when one fails.
             for task in left:
                 task.cancel()
-            await asyncio.wait(left, timeout=_TIMEOUT)
+            await asyncio.wait(left, timeout=TIMEOUT)
         raise
 
 
 async def _finish(running: Callable[[], set[Any]]) -> None:
     while tasks := running():
-        if pending := (await asyncio.wait(tasks, timeout=_TIMEOUT))[1]:
+        if pending := (await asyncio.wait(tasks, timeout=TIMEOUT))[1]:
             raise RuntimeError(_LEFT.format(pending))
 
 
@@ -126,24 +122,3 @@ def _raise_unnoticed(call: Call) -> None:
         # asyncio has no public way to tell that an exception was never retrieved. A cancelled gather has one too.
         if task._log_traceback and not isinstance(error := task.exception(), asyncio.CancelledError):
             raise RuntimeError(_UNNOTICED.format(error)) from error
-
-
-def _has(coroutine: Any, db: Any) -> bool:
-    """Follows the references of a suspended call stack, as through a decorator's arguments or a repository."""
-    if getattr(coroutine, "__qualname__", "") == "Connection._cancel":
-        return False  # With this task, asyncpg cancels a statement.
-    seen, found = set(), [coroutine]
-    for _ in range(_REFERENCES_DEPTH):
-        level, found = found, []
-        for value in level:
-            if value is db:
-                return True
-            kind = type(value)  # isinstance would make a lazy proxy load its object.
-            if id(value) in seen or issubclass(kind, _SHARED):
-                continue
-            seen.add(id(value))
-            if kind is CoroutineType:  # The depth of the stack does not count.
-                level += [value.cr_await, *(value.cr_frame.f_locals.values() if value.cr_frame else ())]
-            else:
-                found += (value.__closure__ or ()) if kind is FunctionType else gc.get_referents(value)
-    return False

@@ -1,0 +1,117 @@
+"""The worker waits for the threads and tasks that a handler leaves with db, or with an object of its session."""
+
+import asyncio
+import contextlib
+import threading
+from concurrent.futures import ThreadPoolExecutor
+
+import psycopg2.pool
+import psycopg_pool
+import pytest
+import sqlalchemy
+from sqlalchemy import orm
+from sqlalchemy.ext import asyncio as alchemy
+from test_webhooks import SECRET, signed
+
+import inorder
+
+
+@pytest.fixture(params=["psycopg", "psycopg2"])
+def webhooks(request, url, name):
+    """Its pool has one connection, which a late write would share with the next borrower."""
+
+    @contextlib.contextmanager
+    def connect():
+        db = pool.getconn()
+        try:
+            yield db
+        finally:
+            pool.putconn(db)
+
+    is_old = request.param == "psycopg2"
+    pool = psycopg2.pool.ThreadedConnectionPool(1, 1, url) if is_old else psycopg_pool.ConnectionPool(url, min_size=1, open=True)
+    yield inorder.Webhooks(url, name, secrets=SECRET, connect=connect)
+    pool.closeall() if is_old else pool.close()
+
+
+@pytest.fixture(params=["thread", "executor"])
+def start(request):
+    with ThreadPoolExecutor() as threads:
+        yield threads.submit if request.param == "executor" else lambda job, *args: threading.Thread(target=job, args=args).start()
+
+
+def after_a_while():
+    threading.Event().wait(0.2)  # It stands for a call that outlasts the handler.
+
+
+def insert_later(db, name):
+    after_a_while()
+    db.cursor().execute(f"INSERT INTO {name} VALUES (1)")
+
+
+def test_write_of_a_thread_that_is_left_running_commits_with_the_event(webhooks, start, name, rows):
+    webhooks.on("job.*")(lambda event, db: start(insert_later, db, name) and None)
+    webhooks.receive(*signed(1))
+    assert (rows(), webhooks.outage) == ([1], None)
+
+
+def test_write_of_a_failed_handlers_thread_stays_out_of_the_retry(webhooks, start, name, rows):
+    attempts = []
+
+    @webhooks.on("job.*")
+    def handle(event, db):
+        attempts.append(start(insert_later, db, name))
+        assert len(attempts) > 1
+
+    with pytest.raises(AssertionError):
+        webhooks.receive(*signed(1))
+    webhooks.receive(*signed(1))
+    assert rows() == [1]
+
+
+def test_thread_that_keeps_db_too_long_fails_the_event_and_one_without_db_does_not(webhooks, start, monkeypatch):
+    monkeypatch.setattr("inorder._threads.TIMEOUT", 0.1)
+    end = threading.Event()
+    webhooks.on("job.*")(lambda event, db: start(lambda _: end.wait(), db if event.seq == 2 else None) and None)
+    try:
+        assert webhooks.receive(*signed(1))
+        with pytest.raises(RuntimeError, match="left a thread running with db"):
+            webhooks.receive(*signed(2))
+    finally:
+        end.set()
+
+
+def test_error_of_a_job_that_is_left_running_fails_the_event(webhooks):
+    with ThreadPoolExecutor() as threads:
+        webhooks.on("job.*")(lambda event, db: threads.submit(lambda _: after_a_while() or 1 / 0, db) and None)
+        with pytest.raises(RuntimeError, match="has not waited for raised ZeroDivisionError"):
+            webhooks.receive(*signed(1))
+
+
+def test_change_of_a_task_to_an_orm_object_commits_with_the_event(url, name, rows):
+    class Row:
+        pass
+
+    table = sqlalchemy.Table(name, sqlalchemy.MetaData(), sqlalchemy.Column("value", sqlalchemy.Integer, primary_key=True))
+    orm.registry().map_imperatively(Row, table)
+    tasks = []
+
+    async def change_later(row):
+        await asyncio.to_thread(after_a_while)
+        row.value = 2
+
+    async def main():
+        engine = alchemy.create_async_engine(url.replace(":", "+asyncpg:", 1))
+        webhooks = inorder.Webhooks(url, name, secrets=SECRET, connect=alchemy.async_sessionmaker(engine))
+
+        @webhooks.on("job.*")
+        async def handle(event, db):
+            db.add(row := Row())
+            row.value = 1
+            tasks.append(asyncio.create_task(change_later(row)))
+
+        await webhooks.receive_async(*signed(1))
+        await engine.dispose()
+
+    asyncio.run(main())
+    assert rows() == [2]
