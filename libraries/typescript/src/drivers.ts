@@ -3,7 +3,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { subscribe } from 'node:diagnostics_channel';
 import pg, { type Client, type DatabaseError, type PoolClient } from 'pg';
-import { ENDED, isRefusedCommit } from './errors.js';
+import { AWAIT, ENDED, isRefusedCommit } from './errors.js';
 import { reportedLate, type Activity } from './unawaited.js';
 
 export interface Connection extends Activity {
@@ -18,6 +18,8 @@ export interface Lease {
   /** The running handler's transaction object, and what the handler is told of a write on another connection. */
   handler?: { db: object; onWrite?: () => void };
   hasEnded: boolean;
+  /** Whether a handler has sent a query in the transaction after it had returned. */
+  hasLateQuery?: boolean;
   /** Starts the time limit of a query, which may have its own. */
   restartTimer(limitMs?: number): void;
 }
@@ -58,6 +60,14 @@ export async function asHandler(db: object, onWrite: (() => void) | undefined, h
     lease.handler = undefined;
     lease.restartTimer();
   });
+  // The batch is retried singly. That shows whether the query was late, or only had the async context of an earlier event.
+  if (lease.hasLateQuery) throw new Error(`The handler of an earlier event ran a query after it had returned. ${AWAIT}`);
+}
+
+/** Is called for each query on the lease's connection. */
+function count(lease: Lease, { lease: caller, handler }: { lease?: Lease; handler?: Lease['handler'] } = {}): void {
+  if (lease.connection) lease.connection.queries++;
+  lease.hasLateQuery ||= caller === lease && handler && handler !== lease.handler;
 }
 
 /** Returns what to call if this query of the running handler turns out to be on another connection. */
@@ -108,7 +118,7 @@ function adopted(client: PoolClient, lease: Lease): Connection {
     if (caller === lease && handler && (lease.hasEnded || client.getTransactionStatus?.() === 'I')) {
       throw reportedLate(handler.db, new Error(ENDED));
     }
-    if (lease.connection) lease.connection.queries++;
+    count(lease, context.getStore());
     const { query_timeout, submit } = Object(query);
     // A cursor stays open while its rows are processed.
     lease.restartTimer(submit ? 0 : query_timeout || Reflect.get(client, 'connectionParameters').query_timeout || undefined);
@@ -168,7 +178,7 @@ function watchPostgresJs(): void {
     endings.set(query, () => {
       transaction?.running.delete(query);
       if (query.connection !== transaction?.trace.connection) context.run(store, reporterOf, query.query)?.();
-      else if (store.lease.connection) store.lease.connection.queries++;
+      else count(store.lease, store);
     });
   });
   on('query:asyncStart', query => endings.get(query)?.());

@@ -19,7 +19,9 @@ const WRITE = /^(insert|update|del|upsert|merge|increment|decrement|truncate|cre
 /** A fragment such as `updated_at` is not one. */
 const STATEMENT = /^\s*(insert|update|delete|merge|truncate)\s/i;
 const NESTED = /^(\$?transaction|savepoint)$/;
-const HARMLESS = /^(is[A-Z]|to[A-Z]|Symbol\(|cancel$|off$|removeListener$)/;
+/** These return another object with the transaction's methods, unless they return a builder. */
+const DERIVED = /^(get\w*Repository|with(Repository|Recursive|Schema|Plugin)?|extend)$/;
+const HARMLESS = /^(is[A-Z]|to[A-Z]|Symbol\(|get(Sql|SQL|Query|Parameters)|(compile|valueOf|hasOwnProperty|cancel|off|removeListener)$)/;
 
 /** Follows a query that begins on the root object while a handler runs. */
 const onRoot = new AsyncLocalStorage<(call: () => unknown, method: string, parameters: unknown[]) => unknown>();
@@ -29,6 +31,8 @@ export function followRoot([owner, ...methods]: [object?, ...string[]] = []): vo
   for (const method of methods.filter(name => typeof Object(owner)[name] === 'function')) {
     wrap(owner, method, (call, ...parameters) => {
       const follow = onRoot.getStore();
+      // Drizzle's execute also reads. Its argument is text or an SQL object.
+      if (follow && method === 'execute') return follow(call, 'raw', [parameters[0]?.queryChunks?.[0]?.value?.[0] ?? parameters[0]]);
       // Prisma's one method for all queries gets the operation as its second argument.
       return follow ? follow(call, method.startsWith('_') ? String(parameters[1]?.action) : method, parameters) : call();
     });
@@ -38,6 +42,7 @@ export function followRoot([owner, ...methods]: [object?, ...string[]] = []): vo
 /** Gives `work` a view of the transaction, and throws if it has built a write and not run it. Later queries are reported. */
 export async function runningEveryWrite(db: object, work: (db: object) => Promise<void>): Promise<void> {
   const writes = new Set<Chain>();
+  const transactions = [db];
   let hasEnded = false;
   const called = (call: () => unknown, method: string, [text]: unknown[], chain: Chain = {}): unknown => {
     const isSql = (method === 'raw' || method === 'unsafe') && typeof text === 'string';
@@ -48,7 +53,7 @@ export async function runningEveryWrite(db: object, work: (db: object) => Promis
     // A loop that leaves a cursor early does not wait for it to close.
     if (/^(cursor|stream)$/.test(method)) Object.assign(watches.get(view) ?? {}, { mayQueue: true });
     const result = call();
-    if (/^(get\w*|with)Repository$/.test(method)) return followed(result as object);
+    if (DERIVED.test(method) && typeof result === 'object' && result && !isBuilder(result)) return followed(result);
     // A prepared statement may be run for each of no items.
     chain.isUsed ||= !isBuilder(result) || method === 'prepare';
     if (!isBuilder(result)) return result;
@@ -56,8 +61,10 @@ export async function runningEveryWrite(db: object, work: (db: object) => Promis
     if ((isSql ? STATEMENT : WRITE).test(name)) writes.add(Object.assign(chain, { write: name.trim().slice(0, 50) }));
     return followed(result, chain);
   };
-  const withNestedView = (parameter: unknown): unknown =>
-    (typeof parameter === 'function' ? (nested: object) => parameter(followed(nested)) : parameter);
+  const withNestedView = (parameter: unknown): unknown => (typeof parameter !== 'function' ? parameter : (nested: object) => {
+    transactions.push(followed(nested));
+    return parameter(transactions.at(-1));
+  });
   const followed = (target: object, chain?: Chain): object => new Proxy(target, {
     // Knex's transaction is a function of a table, and that of postgres.js is a template tag.
     apply: (call, self, parameters) =>
@@ -75,14 +82,23 @@ export async function runningEveryWrite(db: object, work: (db: object) => Promis
         });
       }
       // This is all that Knex's transacting(trx) does with it.
-      if (hasEnded && key === 'client' && !chain) reportedLate(view, new Error(ENDED));
+      if (hasEnded && key === 'client' && typeof target === 'function') reportedLate(view, new Error(ENDED));
       if (chain && member !== undefined) chain.isUsed = true;
       return !chain && isPrismaModel(member) ? followed(member) : member;
     },
+    // Prisma's fluent API puts a proxy around a query, and replaces it for a relation. Reading through a proxy calls this.
+    getOwnPropertyDescriptor(_, key) {
+      if (chain?.isOnRoot) chain.isUsed = true;
+      return Reflect.getOwnPropertyDescriptor(target, key);
+    },
   });
   const view = followed(db);
-  await onRoot.run((call, ...rest) => (hasEnded ? call() : called(call, ...rest, { isOnRoot: true })), work, view)
-    .finally(() => (hasEnded = true));
+  await onRoot.run((call, ...rest) => (hasEnded ? call() : called(call, ...rest, { isOnRoot: true })), work, view).finally(() => {
+    hasEnded = true;
+    // A late query can be refused before it reaches a method of the view.
+    const watch = watches.get(view);
+    if (watch) transactions.forEach(transaction => watches.set(transaction, watch));
+  });
   const forgotten = [...writes].find(chain => !chain.isUsed);
   if (forgotten) throw new Error(`A handler built a write (${forgotten.write}) that never ran. Await it, or its execute()`);
 }

@@ -3,6 +3,8 @@ import { types } from 'node:util';
 import { endOf } from './commits.js';
 import { codeOf, ENDED } from './errors.js';
 import { isPostgresJs3 } from './postgres3.js';
+import { handling } from './tracing.js';
+import { reportedLate, watches } from './unawaited.js';
 
 type Work = (db: any) => Promise<void>;
 
@@ -32,6 +34,8 @@ const drizzle: KnownOrm = {
   async transaction(root, work) {
     if (root.$client?.getTransactionStatus) throw new TypeError('Give Drizzle a pg.Pool, because a pg.Client has only one transaction');
     return fenced(callback => root.transaction(callback), (db, fence) => {
+      // Otherwise, a late append could be the first to watch Drizzle, and would fail the connection's next transaction.
+      endOf(db);
       db.session.client = fence(db.session.client);
       return work(db);
     });
@@ -87,11 +91,16 @@ export function adapterOf(root: any) {
     reset: (db?: any) => orm.reset?.(root, db),
     builders: () => orm.builders?.(root),
     async query(db: any, sql: string, values: string[]): Promise<object[]> {
-      if (db === root && hasEnded()) throw new Error('The transaction has ended, and another one may have its connection');
+      if (db === root && hasEnded()) throw refusal(db, 'The transaction has ended, and another one may have its connection');
       const result = await orm.query(db, sql, values);
       return result?.rows ?? result;
     },
   };
+}
+
+/** Returns the error for a query after the end, and reports it if the query is a handler's. */
+function refusal(db: object, message: string): Error {
+  return handling.getStore() && watches.has(db) ? reportedLate(db, new Error(message)) : new Error(message);
 }
 
 /**
@@ -102,13 +111,14 @@ async function fenced(begin: (work: Work) => Promise<unknown>, work: (db: any, f
   let hasEnded = false;
   let isLost = false;
   const failed = (error: unknown): void => void (LOST.test(codeOf(error)) && (hasEnded = isLost = true));
-  const fence = (client: any): any => {
+  const fence = (client: any, db: object): any => {
     const call = (method: any, self: unknown, parameters: any[]): unknown => {
       const isOwn = method === client.cancel || /^(commit|rollback)$/.test(parameters[0]?.text);
-      if (hasEnded && !isOwn) throw new Error(ENDED);
+      if (hasEnded && !isOwn) throw refusal(db, ENDED);
       // postgres.js does not show whether its connection is still in the transaction.
       hasEnded ||= ENDING.test(parameters[0]?.raw?.[0] ?? (method === client.unsafe ? parameters[0] : ''));
-      const result = Reflect.apply(method, self, parameters);
+      const withFence = (value: any): unknown => (typeof value === 'function' ? (nested: any) => value(fence(nested, db)) : value);
+      const result = Reflect.apply(method, self, method === client.savepoint ? parameters.map(withFence) : parameters);
       // The query's own then would run it.
       if (types.isPromise(result) && 'strings' in result) Promise.prototype.then.call(result, undefined, failed);
       return result;
@@ -121,7 +131,7 @@ async function fenced(begin: (work: Work) => Promise<unknown>, work: (db: any, f
     });
   };
   // postgres.js 3 ends the process if it writes to a closed socket, even to roll back. It fails the transaction by itself.
-  await begin(db => work(db, fence).finally(() => {
+  await begin(db => work(db, client => fence(client, db)).finally(() => {
     hasEnded = true;
     return isLost && new Promise(() => undefined);
   })).finally(() => (hasEnded = isLost = true));

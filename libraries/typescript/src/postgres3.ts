@@ -3,7 +3,7 @@
 import { channel } from 'node:diagnostics_channel';
 import { wrap } from './wrap.js';
 
-/** The queries of a transaction share one handler function. These are the handlers of ended ones. */
+/** The queries of a transaction or a savepoint share one handler function. These are the handlers of ended ones. */
 const ended = new WeakSet<object>();
 
 export function isPostgresJs3(sql: any): boolean {
@@ -18,13 +18,16 @@ export function watchPostgresJs3(sql: any): boolean {
     if (!this.executed) sending(this);
     return handle();
   });
-  return ended.has(unsent.handler);
+  // The root object and a reserved connection have no savepoint, and can begin again after a commit.
+  return 'savepoint' in sql && ended.has(unsent.handler);
 }
 
 /** Publishes what version 4 would, on channels of this package. */
 function sending(query: any): void {
   const text = query.strings.join('?');
-  if (query.tagged && /^(commit|rollback)$/.test(text)) ended.add(query.handler);
+  // The library's function scope ends a savepoint's handler. The same statement of the application ends nothing.
+  const isEnd = text === 'rollback to ?' ? /^\s*at scope /m.test(query.origin) : /^(commit|rollback)$/.test(text);
+  if (query.tagged && isEnd) ended.add(query.handler);
   const trace = { query: text, get connection(): number | null { return query.state?.pid ?? null; } };
   const publish = (name: string): void => channel(`inorder:postgres:${name}`).publish(trace);
   if (query.options.onexecute) return publish('transaction:start');

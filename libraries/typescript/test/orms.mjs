@@ -13,7 +13,7 @@ async function inSavepoint(raw, work) {
 async function drizzleOn(driver, url) {
   const [{ drizzle }, { integer, pgTable, text }] = await Promise.all([import(`drizzle-orm/${driver}`), import('drizzle-orm/pg-core')]);
   const handled = pgTable('handled', { subscription: text(), source: text(), flowId: text('flow_id'), seq: integer(), body: text() });
-  const root = drizzle(url);
+  const root = drizzle(url, { schema: { handled } });
   return {
     root,
     transaction: work => root.transaction(work),

@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { after, before, describe, test } from 'node:test';
 import { inspect } from 'node:util';
-import { append, transaction, Webhooks } from 'inorder';
+import { sql as drizzleSql } from 'drizzle-orm';
+import { append, readEvents, transaction, Webhooks } from 'inorder';
 import pg from 'pg';
 import { open, ORMS } from './orms.mjs';
 import { DATABASE_URL, eventually, ignore, pool, says, SECRET, setUp, signed } from './support.mjs';
@@ -19,6 +20,26 @@ function captureErrors(t) {
 function gate() {
   let open;
   return Object.assign(new Promise(resolve => (open = resolve)), { open });
+}
+
+/** Handles a webhook, and then calls the function that its handler has returned, as a helper of that handler. */
+async function afterHandler(t, orm, handler) {
+  const [own, handled] = [setUp(t), gate()];
+  let helper;
+  captureErrors(t);
+  const webhooks = new Webhooks(orm.orm ?? orm.root, own.flow, { secrets: SECRET }).on('*', async (event, tx) => {
+    helper = handled.then(await handler(tx, own));
+  });
+  await webhooks.receive(...signed(1));
+  handled.open();
+  await helper;
+  return { isStopped: Boolean(webhooks.outage), rows: await own.rows(), seqs: await own.seqs() };
+}
+
+async function opened(t, name) {
+  const orm = await open(name, DATABASE_URL);
+  t.after(() => orm.close());
+  return orm;
 }
 
 for (const name of Object.keys(ORMS)) {
@@ -111,6 +132,46 @@ for (const name of Object.keys(ORMS)) {
       await eventually(async () => worker.outage || (await rows()).length === 3);
       await worker.close();
       assert.deepEqual([await rows(), worker.outage], [['1', '2', '3'], undefined]);
+    });
+
+    test("a helper's write during a later event of its batch does not commit out of order", async t => {
+      const { flow, row, rows, start, logged } = setUp(t);
+      const fetched = gate();
+      let helper;
+      await transaction(pool, db => Promise.all([1, 2].map(() => append(db, flow, `job.${flow}`))));
+      const worker = start(orm.orm, async ({ seq }, tx) => {
+        if (seq === 1) return void (helper ??= fetched.then(() => orm.insert(tx, row('late'))));
+        await orm.insert(tx, row('2'));
+        fetched.open();
+        await helper;
+      }, { batchSize: 2 });
+      await eventually(async () => (await rows()).length);
+      await worker.close();
+      assert.deepEqual(await rows(), ['2']);
+      assert.match(logged.join(), /singly.*earlier event/);
+    });
+
+    for (const [use, work] of Object.entries({
+      append: (tx, { flow }) => append(orm.join(tx), flow, 'job.a'),
+      readEvents: (tx, { flow }) => readEvents(orm.join(tx), flow),
+      insert: (tx, { row }) => orm.insert(tx, row('late')),
+    })) {
+      test(`a late ${use} stops its handler, also through a nested transaction`, { skip: name === 'sequelize' }, async t => {
+        for (const enter of [(tx, keep) => keep(tx), orm.nested]) {
+          const outcome = await afterHandler(t, orm, async (tx, own) => {
+            let kept;
+            await enter(tx, async inner => void (kept = inner));
+            return () => assert.rejects(async () => work(kept, own));
+          });
+          assert.deepEqual(outcome, { isStopped: true, rows: [], seqs: [] });
+        }
+      });
+    }
+
+    test('a logger may serialise the transaction after its handler', async t => {
+      const { isStopped } = await afterHandler(t, orm, async tx => () =>
+        Promise.allSettled([inspect, JSON.stringify, value => 'tx: ' + value].map(async format => format(tx))));
+      assert.equal(isStopped, false);
     });
 
     test('a row never commits without the appends that were not awaited', async t => {
@@ -284,6 +345,81 @@ for (const name of ['knex', 'drizzle', 'prisma']) {
     await helper;
     await worker.close().then(orm.close);
     assert.deepEqual([worker.outage, logged], [undefined, []]);
+  });
+}
+
+for (const [name, title, derive, use] of [
+  ['drizzle', 'a relational query', tx => tx.query.handled, handled => handled.findFirst()],
+  ['drizzle-postgres.js', 'a relational query', tx => tx.query.handled, handled => handled.findFirst()],
+  ['kysely', 'withSchema', trx => trx.withSchema('app'), trx => trx.selectFrom('handled').selectAll().limit(1).execute()],
+  ['typeorm', 'an extended repository', manager => manager.getRepository('handled').extend({}), repository => repository.count()],
+]) {
+  test(`a late query through ${title} stops its handler: ${name}`, async t => {
+    const { isStopped } = await afterHandler(t, await opened(t, name), async tx => {
+      const derived = derive(tx);
+      return () => assert.rejects(async () => use(derived));
+    });
+    assert.equal(isStopped, true);
+  });
+}
+
+for (const [name, build, show] of [
+  ['kysely', trx => trx.selectFrom('handled').selectAll(), query => query.compile()],
+  ['typeorm', manager => manager.createQueryBuilder('handled', 'h'), query => [query.getSql(), query.getQueryAndParameters()]],
+]) {
+  test(`a logger may read a query's SQL after its handler: ${name}`, async t => {
+    const { isStopped } = await afterHandler(t, await opened(t, name), async tx => {
+      const query = build(tx);
+      return () => show(query);
+    });
+    assert.equal(isStopped, false);
+  });
+}
+
+test("raw SQL that writes and never runs on Drizzle's root object fails the event", async t => {
+  const orm = await opened(t, 'drizzle');
+  for (const statement of ['DELETE FROM handled WHERE false', drizzleSql`DELETE FROM handled WHERE ${false}`]) {
+    await assert.rejects(afterHandler(t, orm, async () => void orm.root.execute(statement)), /never ran/);
+  }
+});
+
+test('a write with a WITH clause that never runs fails the event', async t => {
+  const [kysely, drizzle] = [await opened(t, 'kysely'), await opened(t, 'drizzle')];
+  await assert.rejects(afterHandler(t, kysely, async (trx, { row }) =>
+    void trx.with('one', db => db.selectFrom('handled').selectAll()).insertInto('handled').values(row('a'))), /never ran/);
+  await assert.rejects(afterHandler(t, drizzle, async (tx, { row }) => void drizzle.insert(tx.with(), row('a'))), /never ran/);
+});
+
+test("a write with Prisma's fluent API counts as run, also on the root object", async t => {
+  const orm = await opened(t, 'prisma');
+  const { rows } = await afterHandler(t, orm, async (tx, { row }) => {
+    for (const db of [tx, orm.root]) await db.handled.create({ data: row('a') }).itself().inverse();
+  });
+  assert.deepEqual(rows, ['a', 'a']);
+  await assert.rejects(afterHandler(t, orm, async (tx, { row }) => void orm.root.handled.create({ data: row('a') }).itself()), /never ran/);
+});
+
+for (const name of ['postgres.js', 'postgres.js-3']) {
+  test(`a reserved connection may append in several transactions: ${name}`, async t => {
+    const { flow } = setUp(t);
+    const sql = await (await opened(t, name)).root.reserve();
+    for (const seq of [1, 2]) {
+      await sql`begin`;
+      await append(sql, flow, 'job.a');
+      await sql`commit`;
+      assert.equal((await readEvents(sql, flow)).length, seq);
+    }
+  });
+
+  test(`a transaction may append after it has rolled back to a savepoint manually: ${name}`, async t => {
+    const { flow, seqs } = setUp(t);
+    await (await opened(t, name)).transaction(async sql => {
+      await sql`savepoint ${sql('s1')}`;
+      await append(sql, flow, 'job.a');
+      await sql`rollback to ${sql('s1')}`;
+      await append(sql, flow, 'job.a');
+    });
+    assert.deepEqual(await seqs(), [1]);
   });
 }
 
