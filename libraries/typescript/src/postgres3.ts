@@ -3,8 +3,12 @@
 import { channel } from 'node:diagnostics_channel';
 import { wrap } from './wrap.js';
 
+const END = /^(commit|rollback)$/;
 /** The queries of a transaction or a savepoint share one handler function. These are the handlers of ended ones. */
 const ended = new WeakSet<object>();
+
+/** The handlers of the savepoints in each session's transaction. No statement ends a savepoint that succeeds. */
+const savepoints = new WeakMap<object, object[]>();
 
 export function isPostgresJs3(sql: any): boolean {
   return 'canceller' in sql.unsafe('');
@@ -26,7 +30,7 @@ export function watchPostgresJs3(sql: any): boolean {
 function sending(query: any): void {
   const text = query.strings.join('?');
   // The library's function scope ends a savepoint's handler. The same statement of the application ends nothing.
-  const isEnd = text === 'rollback to ?' ? /^\s*at scope /m.test(query.origin) : /^(commit|rollback)$/.test(text);
+  const isEnd = text === 'rollback to ?' ? /^\s*at scope /m.test(query.origin) : END.test(text);
   if (query.tagged && isEnd) ended.add(query.handler);
   const trace = { query: text, get connection(): number | null { return query.state?.pid ?? null; } };
   const publish = (name: string): void => channel(`inorder:postgres:${name}`).publish(trace);
@@ -37,7 +41,14 @@ function sending(query: any): void {
   for (const method of ['resolve', 'reject']) {
     wrap(query, method, settle => {
       publish('query:asyncStart');
+      if (query.tagged && query.state) settled(query, text);
       return settle();
     });
   }
+}
+
+function settled({ state, handler }: any, text: string): void {
+  const open = savepoints.get(state) ?? [];
+  if (text === 'savepoint ?') savepoints.set(state, open).get(state)?.push(handler);
+  if (END.test(text)) open.splice(0).forEach(nested => ended.add(nested));
 }

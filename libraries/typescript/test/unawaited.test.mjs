@@ -214,12 +214,13 @@ for (const name of Object.keys(ORMS)) {
       }
     });
 
-    test('a caught append after the end is logged, and joins no other transaction', async t => {
+    for (const isNested of [false, true]) test(`a caught append after the end is logged, and joins no other transaction: nested ${isNested}`, async t => {
       const { flow, row, rows, seqs } = setUp(t);
       const errors = captureErrors(t);
       let kept;
       await orm.transaction(tx => append(orm.join(tx), flow, 'job.a'));
-      await orm.transaction(async tx => void (kept = tx));
+      const keep = async tx => void (kept = tx);
+      await orm.transaction(tx => (isNested ? orm.nested(tx, keep) : keep(tx)));
 
       // These take every connection that the pool has opened.
       const [begun, tried] = [[], gate()];
