@@ -3,6 +3,7 @@ import contextlib
 import contextvars
 import os
 import sys
+import threading
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
@@ -202,6 +203,7 @@ def test_failed_hook_is_logged_and_later_hooks_run(name, append, eventually, cap
     [
         lambda objects, value: objects.using("pooled").create(value=value),
         lambda objects, value: asyncio.to_thread(objects.create, value=value),
+        lambda objects, value: threading.Timer(0.05, lambda: objects.create(value=value) and connection.close()).start(),
     ],
 )
 def test_write_on_another_alias_or_thread_gets_one_warning(name, append, objects, rows, eventually, warnings, write):

@@ -337,3 +337,15 @@ def test_late_write_through_a_statement_or_cursor_of_an_asyncpg_pool_raises(on_a
                 await use()
 
     assert (rows(), len(uses)) == ([], 2)
+
+
+def test_log_names_each_event_with_a_late_write_once(url, name, rows, caplog):
+    webhooks, left = inorder.Webhooks(url, name, secrets=SECRET), []
+    webhooks.on("job.*")(lambda event, db: left.append(partial(contextvars.copy_context().run, insert, db, name)))
+    webhooks.receive(*signed(1))
+    webhooks.receive(*signed(2))
+    for write in left * 2:
+        with pytest.raises(RuntimeError, match="await every task"):
+            write()
+    errors = [each.getMessage() for each in caplog.records if each.levelname == "ERROR"]
+    assert len(errors) == 2 and "seq 1 of flow 'A'" in errors[0] and "seq 2 of flow 'A'" in errors[1]

@@ -5,6 +5,7 @@ import contextlib
 import threading
 from concurrent.futures import ThreadPoolExecutor
 
+import psycopg
 import psycopg2.pool
 import psycopg_pool
 import pytest
@@ -88,7 +89,46 @@ def test_error_of_a_job_that_is_left_running_fails_the_event(webhooks):
             webhooks.receive(*signed(1))
 
 
-def test_change_of_a_task_to_an_orm_object_commits_with_the_event(url, name, rows):
+@pytest.mark.parametrize("is_joined", [False, True])
+def test_error_of_a_thread_fails_the_event_only_if_it_has_db(webhooks, monkeypatch, is_joined):
+    reported = []
+    monkeypatch.setattr(threading, "excepthook", reported.append)
+
+    @webhooks.on("job.*")
+    def handle(event, db):
+        thread = threading.Thread(target=lambda _: after_a_while() or 1 / 0, args=[db if event.seq == 2 else None])
+        thread.start()
+        if is_joined or event.seq == 1:
+            thread.join()
+
+    assert webhooks.receive(*signed(1))
+    with pytest.raises(RuntimeError, match="started with db raised ZeroDivisionError"):
+        webhooks.receive(*signed(2))
+    assert [each.exc_type for each in reported] == [ZeroDivisionError] * 2
+
+
+def test_write_of_a_thread_on_another_connection_gets_a_warning(webhooks, start, url, name, rows, eventually, warnings):
+    def insert():
+        with psycopg.connect(url) as other:
+            insert_later(other, name)
+
+    webhooks.on("job.*")(lambda event: start(insert) and None)
+    webhooks.receive(*signed(1))
+    eventually(rows)
+    [warning] = warnings()
+    assert "psycopg on another connection" in warning and webhooks.outage is None
+
+
+def test_applications_job_on_a_thread_that_a_handler_has_started_gets_no_warning(webhooks, db, name, rows, warnings):
+    with ThreadPoolExecutor(1) as threads:
+        webhooks.on("job.*")(lambda event: threads.submit(int).result())
+        webhooks.receive(*signed(1))
+        threads.submit(insert_later, db, name).result()
+    assert (rows(), warnings()) == ([1], [])
+
+
+@pytest.mark.parametrize("runner", ["task", "executor"])
+def test_late_change_to_an_orm_object_commits_with_the_event(url, name, rows, runner):
     class Row:
         pass
 
@@ -100,6 +140,11 @@ def test_change_of_a_task_to_an_orm_object_commits_with_the_event(url, name, row
         await asyncio.to_thread(after_a_while)
         row.value = 2
 
+    def start(row):
+        if runner == "task":
+            return asyncio.create_task(change_later(row))
+        return asyncio.get_running_loop().run_in_executor(None, lambda: after_a_while() or setattr(row, "value", 2))
+
     async def main():
         engine = alchemy.create_async_engine(url.replace(":", "+asyncpg:", 1))
         webhooks = inorder.Webhooks(url, name, secrets=SECRET, connect=alchemy.async_sessionmaker(engine))
@@ -108,10 +153,22 @@ def test_change_of_a_task_to_an_orm_object_commits_with_the_event(url, name, row
         async def handle(event, db):
             db.add(row := Row())
             row.value = 1
-            tasks.append(asyncio.create_task(change_later(row)))
+            tasks.append(start(row))
 
         await webhooks.receive_async(*signed(1))
         await engine.dispose()
 
     asyncio.run(main())
     assert rows() == [2]
+
+
+def test_error_that_a_done_callback_retrieves_does_not_fail_the_event(webhooks):
+    async def fail():
+        raise ValueError
+
+    @webhooks.on("job.*")
+    async def handle(event):
+        asyncio.create_task(fail()).add_done_callback(asyncio.Task.exception)
+        await asyncio.sleep(0)
+
+    assert webhooks.receive(*signed(1))

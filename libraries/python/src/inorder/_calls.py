@@ -9,6 +9,7 @@ from contextvars import ContextVar
 from dataclasses import dataclass, field
 from functools import lru_cache
 from typing import Any
+from weakref import WeakKeyDictionary
 
 from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
 
@@ -17,8 +18,8 @@ W3C = TraceContextTextMapPropagator()
 
 
 @lru_cache(maxsize=1000)
-def warn_once(message: str) -> None:
-    log.warning("%s", message)
+def warn_once(message: str, level: int = logging.WARNING) -> None:
+    log.log(level, "%s", message)
 
 
 @dataclass
@@ -69,6 +70,7 @@ def _id(connection: Any) -> int:
 
 
 _running: ContextVar[Call | None] = ContextVar("inorder_call", default=None)
+starters: WeakKeyDictionary[Any, Call | None] = WeakKeyDictionary()  # of the threads and futures that calls have started
 
 
 @contextmanager
@@ -79,7 +81,8 @@ def running(call: Call) -> Iterator[None]:
     finally:
         call.is_over = True  # A task that it has started keeps the context.
         _running.reset(token)
-        call.tasks, call.gathers = [], []  # asyncio logs a task's later error only once nothing refers to the task.
+        # asyncio logs a task's later error only once nothing refers to the task, and `starters` must not keep threads.
+        call.tasks, call.gathers, call.threads = [], [], []
     if call.mistake:
         raise call.mistake
 
@@ -87,6 +90,11 @@ def running(call: Call) -> Iterator[None]:
 def originating_call() -> Call | None:
     """Returns the call that runs this code, or that has started its task or thread and may be over."""
     return _running.get()
+
+
+def writing_call() -> Call | None:
+    """Also covers a thread or executor job without the call's context. It may serve later calls, so it stops no handler."""
+    return _running.get() or starters.get(threading.current_thread())
 
 
 def current_call() -> Call | None:

@@ -9,7 +9,7 @@ from itertools import product
 from typing import Any
 from weakref import WeakKeyDictionary
 
-from ._calls import originating_call, warn_once
+from ._calls import warn_once, writing_call
 from ._hooks import precede
 from ._late import note_loan, note_use, sync_db
 
@@ -64,7 +64,7 @@ def _observe_psycopg_pools() -> None:
 def _before_psycopg_statement(cursor: Any, sql: Any = None, *_: object) -> None:
     if sql != "":  # A pool checks its idle connections with an empty statement.
         note_use(cursor.connection)
-    if (call := originating_call()) and WRITE.match(psycopg_text(cursor, sql)):
+    if (call := writing_call()) and WRITE.match(psycopg_text(cursor, sql)):
         call.note_driver_write(cursor.connection, "psycopg")
 
 
@@ -93,7 +93,7 @@ def _observe_asyncpg() -> None:
 
 
 def _before_asyncpg_statement(db: Any, sql: object = "", *_: object) -> None:
-    if (call := originating_call()) and isinstance(sql, str) and WRITE.match(sql):
+    if (call := writing_call()) and isinstance(sql, str) and WRITE.match(sql):
         call.note_driver_write(db, "asyncpg")
 
 
@@ -115,12 +115,12 @@ def note_django_use(db: Any) -> None:
 
 
 def _before_django_statement(cursor: Any, sql: object, *_: object) -> None:
-    if originating_call() and isinstance(sql, str) and WRITE.match(sql):
+    if writing_call() and isinstance(sql, str) and WRITE.match(sql):
         _note_django_write(cursor.db)
 
 
 def _note_django_write(db: Any, *_: object) -> None:
-    if call := originating_call():
+    if call := writing_call():
         call.note_write(db.connection, "Django", str(db.settings_dict["NAME"]))
 
 
@@ -135,7 +135,7 @@ def _listen_to_sqlalchemy() -> None:
 
 
 def _before_sqlalchemy_statement(connection: Any, cursor: Any, sql: str, *_: object) -> None:
-    if (call := originating_call()) and WRITE.match(sql):
+    if (call := writing_call()) and WRITE.match(sql):
         call.note_write(connection.connection.driver_connection, "SQLAlchemy", str(connection.engine.url.database))
 
 
@@ -152,7 +152,7 @@ def _listen_to_sessions() -> None:
 
 def _on_added(session: Any, instance: object) -> None:
     """An object that is added to another session and never flushed would be lost without a statement."""
-    if (call := originating_call()) and session is not sync_db(call.db):
+    if (call := writing_call()) and session is not sync_db(call.db):
         from sqlalchemy.exc import UnboundExecutionError
 
         try:

@@ -2,11 +2,11 @@
 
 import asyncio
 import inspect
+import logging
 import re
 import threading
 from collections.abc import AsyncGenerator, Awaitable, Callable, Coroutine, Generator, Sequence
 from concurrent.futures import Future
-from contextlib import nullcontext
 from dataclasses import dataclass, replace
 from functools import partial
 from itertools import product
@@ -17,14 +17,14 @@ from opentelemetry import trace
 from pydantic import TypeAdapter
 
 from ._adapters import Django
-from ._calls import W3C, Call, log, running, warn_once
+from ._calls import W3C, Call, running, warn_once
 from ._driver import Driver
 from ._events import Event, parsed_payload
 from ._frameworks import observe_frameworks
 from ._late import lent_to
 from ._pools import protect_pools
 from ._tasks import observe_coroutines, on_own_loop, on_shared_loop
-from ._threads import finishing_threads
+from ._threads import finish_threads, observe_threads
 
 Handler = TypeVar("Handler", bound=Callable[[Event[Any]], object] | Callable[[Event[Any], Any], object])
 EVENT: TypeAdapter[Event[Any]] = TypeAdapter(Event[Any])
@@ -146,6 +146,7 @@ class Handlers:
         )
         observe_frameworks()
         observe_coroutines()
+        observe_threads()
         if thread:
             protect_pools()
         parent = W3C.extract({"traceparent": event.traceparent or ""})
@@ -153,18 +154,25 @@ class Handlers:
         span = trace.get_tracer("inorder").start_as_current_span(
             f"handle {self.subscription}", parent, trace.SpanKind.CONSUMER, attributes
         )
-        with lent_to(call), running(call), span, finishing_threads(call) if thread else nullcontext():
-            typed = replace(event, payload=parsed_payload(route.payload, event.json))
-            result = route.handler(typed, db) if route.takes_db else route.handler(typed)
-            if driver and driver.is_async:
-                if not inspect.isawaitable(result):
-                    raise TypeError(f"The handler of {event.kind} must be an async def, because db is asynchronous")
-                result = await on_shared_loop(result, call, db)
-            elif inspect.iscoroutine(result):
-                result = self._run_coroutine(on_own_loop(result, call))
-            if any(isinstance(each, _UNFINISHED) for each in (result if isinstance(result, list) else [result])):
-                raise TypeError(f"The handler of {event.kind} returned {result!r} instead of finishing its work")
+        with lent_to(call), running(call), span:
+            try:
+                await self._call_handler(route, replace(event, payload=parsed_payload(route.payload, event.json)), db, call)
+            finally:  # Even after a failure, a pool's connection would take a thread's writes into its next transaction.
+                left = await finish_threads(call)
+            if left:
+                raise left
         return call.has_appended
+
+    async def _call_handler(self, route: Route, event: Event[Any], db: Any, call: Call) -> None:
+        result = route.handler(event, db) if route.takes_db else route.handler(event)
+        if not call.blocked_thread:
+            if not inspect.isawaitable(result):
+                raise TypeError(f"The handler of {event.kind} must be an async def, because db is asynchronous")
+            result = await on_shared_loop(result, call, db)
+        elif inspect.iscoroutine(result):
+            result = self._run_coroutine(on_own_loop(result, call))
+        if any(isinstance(each, _UNFINISHED) for each in (result if isinstance(result, list) else [result])):
+            raise TypeError(f"The handler of {event.kind} returned {result!r} instead of finishing its work")
 
     def _why_stopped(self, route: Route) -> RuntimeError | None:
         return next((error for handler, error in self._stopped if handler == route.handler), None)
@@ -172,7 +180,7 @@ class Handlers:
     def _stop_handler(self, route: Route, message: str) -> None:
         if not self._why_stopped(route):
             self._stopped.append((route.handler, RuntimeError(message)))
-            log.error("%s: %s", self.subscription, message)
+        warn_once(f"{self.subscription}: {message}", logging.ERROR)
 
     def _run_coroutine(self, coroutine: Coroutine[Any, Any, object]) -> object:
         return asyncio.run(coroutine)

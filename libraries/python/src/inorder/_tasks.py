@@ -14,7 +14,7 @@ from ._pools import OTHER_LOOP
 from ._references import refers_to
 
 TIMEOUT = 5
-_LEFT = "The handler returned, but left {} running; await or cancel its tasks"
+_LEFT = "The handler returned, but left {} running; await or cancel its tasks, and give others neither db nor its objects"
 _UNNOTICED = "A task that the handler has not awaited raised {!r}; await it, or catch the error inside the task"
 _NOT_AWAITED = "called {}() without await, so it never ran; await it"
 
@@ -84,7 +84,7 @@ async def on_own_loop(handler: Awaitable[object], call: Call) -> object:
             raise RuntimeError(OTHER_LOOP) from error
         raise
     await _finish(lambda: asyncio.all_tasks() - {asyncio.current_task()})
-    _raise_unnoticed(call)
+    await _raise_unnoticed(call)
     return result
 
 
@@ -101,7 +101,7 @@ async def on_shared_loop(handler: Awaitable[object], call: Call, db: Any) -> obj
     try:
         result = await handler
         await _finish(using_db)
-        _raise_unnoticed(call)
+        await _raise_unnoticed(call)
         return result
     except BaseException:
         if left := using_db():  # `gather` leaves the others running when one fails.
@@ -117,7 +117,9 @@ async def _finish(running: Callable[[], set[Any]]) -> None:
             raise RuntimeError(_LEFT.format(pending))
 
 
-def _raise_unnoticed(call: Call) -> None:
+async def _raise_unnoticed(call: Call) -> None:
+    if any(task._log_traceback for task in call.tasks):
+        await asyncio.sleep(0)  # A done callback, which may look at the error, runs in the loop's next iteration.
     for task in (*call.tasks, *call.gathers):
         # asyncio has no public way to tell that an exception was never retrieved. A cancelled gather has one too.
         if task._log_traceback and not isinstance(error := task.exception(), asyncio.CancelledError):

@@ -1,55 +1,79 @@
-"""Keeps the threads and executor jobs that a blocking handler starts with `db` within its transaction."""
+"""Keeps the threads and executor jobs that a handler starts with `db` within its transaction."""
 
+import asyncio
+import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Callable
 from concurrent.futures import Future
 from concurrent.futures import thread as executors
-from contextlib import contextmanager
-from functools import cache
-from threading import Thread
+from functools import cache, partial
+from threading import Thread, current_thread
 from typing import Any
 
-from ._calls import Call, current_call
+from ._calls import Call, current_call, starters
 from ._hooks import precede
 from ._references import refers_to
 from ._tasks import TIMEOUT
 
-_LEFT = "The handler returned, but left a thread running with db; join the thread, or wait for its future's result()"
-_UNNOTICED = "A job that the handler has not waited for raised {!r}; wait for its future's result()"
+_POLL = 0.005
+_LEFT = (
+    "The handler returned, but left a thread running with db or an object of its session; join the thread, wait for its"
+    " future's result, or pass it plain values"
+)
+_UNNOTICED = "A job that the handler has not waited for raised {!r}; wait for its future's result"
+_UNCAUGHT = "A thread that the handler has started with db raised {!r}"
 
 
 @cache
-def _observe_threads() -> None:
-    precede(Thread, "start", _record)
-    precede(getattr(executors, "_WorkItem", None), "__init__", lambda _, *job: _record(*job))
+def observe_threads() -> None:
+    job = getattr(executors, "_WorkItem", None)
+    precede(Thread, "start", _on_thread)
+    precede(job, "__init__", _on_job)
+    precede(job, "run", lambda item, *_: starters.update({current_thread(): starters.get(item.future)}))
 
 
-def _record(runner: Thread | Future[Any], *work: object) -> None:
+def _on_thread(thread: Thread) -> None:
     if call := current_call():
-        call.threads.append((runner, work or vars(runner)))
+        members = vars(thread)
+        starters[thread] = call
+        call.threads.append((thread, [members, *members.values()]))  # A thread drops its arguments when it ends.
+        if report := members.get("_invoke_excepthook"):  # Applications and test runners replace the public hook.
+            members["_invoke_excepthook"] = partial(_on_uncaught, report)
 
 
-@contextmanager
-def finishing_threads(call: Call) -> Iterator[None]:
-    """Waits for them even after a failure. A pool's connection would take their writes into its next transaction."""
+def _on_job(_: object, future: Future[Any], *work: object) -> None:
+    if call := current_call():
+        starters[future] = call
+        call.threads.append((future, work))
+
+
+def _on_uncaught(report: Callable[[Thread], None], thread: Thread) -> None:
+    """Even `join` does not raise a thread's error, so the event would commit without the rest of its writes."""
+    call, error = starters.get(thread), sys.exc_info()[1]
+    if call and isinstance(error, Exception) and any(it is thread and refers_to(work, call.db) for it, work in call.threads):
+        call.mistake = call.mistake or RuntimeError(_UNCAUGHT.format(error))
+    report(thread)
+
+
+async def finish_threads(call: Call) -> RuntimeError | None:
+    """Waits for those that have `db`, and returns why the event must fail. It suspends only on the application's loop."""
 
     def using_db() -> list[Thread | Future[Any]]:
         return [runner for runner, work in call.threads if _is_running(runner) and refers_to(work, call.db)]
 
-    _observe_threads()
-    try:
-        yield
-    finally:
-        left, deadline = set[Thread | Future[Any]](), time.monotonic() + TIMEOUT
-        while (running := using_db()) and time.monotonic() < deadline:
-            left.update(running)
-            time.sleep(0.005)
-        call.threads = []
+    left, deadline = set[Thread | Future[Any]](), time.monotonic() + TIMEOUT
+    while (running := using_db()) and time.monotonic() < deadline:
+        left.update(running)
+        if call.blocked_thread:
+            time.sleep(_POLL)  # noqa: ASYNC251 - No event loop runs a blocking handler.
+        else:
+            await asyncio.sleep(_POLL)
     if running:
-        raise RuntimeError(_LEFT)
+        return RuntimeError(_LEFT)
     for job in left:
-        if isinstance(job, Future) and job.done() and not job.cancelled() and (error := job.exception()):
-            raise RuntimeError(_UNNOTICED.format(error)) from error
+        if isinstance(job, Future) and not _is_running(job) and not job.cancelled() and (error := job.exception()):
+            return RuntimeError(_UNNOTICED.format(error))
+    return None
 
 
 def _is_running(runner: Thread | Future[Any]) -> bool:
