@@ -5,6 +5,7 @@ import contextlib
 import threading
 from concurrent.futures import ThreadPoolExecutor
 
+import anyio
 import psycopg
 import psycopg2.pool
 import psycopg_pool
@@ -172,3 +173,15 @@ def test_error_that_a_done_callback_retrieves_does_not_fail_the_event(webhooks):
         await asyncio.sleep(0)
 
     assert webhooks.receive(*signed(1))
+
+
+def test_applications_job_on_a_thread_of_anyio_gets_no_warning(url, db, name, rows, warnings):
+    async def main():
+        async with psycopg_pool.AsyncConnectionPool(url, min_size=1, open=False) as pool:
+            webhooks = inorder.Webhooks(url, name, secrets=SECRET, connect=pool.connection)
+            webhooks.on("job.*")(lambda event: anyio.to_thread.run_sync(int))
+            await webhooks.receive_async(*signed(1))
+        await anyio.to_thread.run_sync(insert_later, db, name)
+
+    asyncio.run(main())
+    assert (rows(), warnings()) == ([1], [])

@@ -33,6 +33,8 @@ def observe_threads() -> None:
 
 
 def _on_thread(thread: Thread) -> None:
+    if type(thread).__module__.startswith("anyio."):
+        return  # It also serves the application, and runs each job in the context of its caller.
     if call := current_call():
         members = vars(thread)
         starters[thread] = call
