@@ -3,6 +3,7 @@
 import asyncio
 import contextlib
 import threading
+import weakref
 from concurrent.futures import ThreadPoolExecutor
 
 import anyio
@@ -185,3 +186,13 @@ def test_applications_job_on_a_thread_of_anyio_gets_no_warning(url, db, name, ro
 
     asyncio.run(main())
     assert (rows(), warnings()) == ([1], [])
+
+
+def test_data_of_a_finished_job_is_freed_while_the_handler_runs(webhooks):
+    @webhooks.on("job.*")
+    def handle(event):
+        with ThreadPoolExecutor() as threads:
+            data = weakref.ref(threads.submit(lambda it: it, set()).result())
+        assert data() is None
+
+    assert webhooks.receive(*signed(1))

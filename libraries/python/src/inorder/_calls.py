@@ -39,7 +39,7 @@ class Call:
     mistake: Exception | None = None  # This fails the event even if the handler catches it.
     tasks: list[asyncio.Task[Any]] = field(default_factory=list)
     gathers: list[asyncio.Future[Any]] = field(default_factory=list)  # These take over their tasks' errors.
-    threads: list[tuple[Any, object]] = field(default_factory=list)  # each thread or future, with its arguments
+    threads: list[list[Any]] = field(default_factory=list)  # each thread or future, with its arguments
     other_connections: set[int] = field(default_factory=set)  # the IDs of those that it has written on
     has_appended: bool = False
     is_over: bool = False

@@ -38,7 +38,7 @@ def _on_thread(thread: Thread) -> None:
     if call := current_call():
         members = vars(thread)
         starters[thread] = call
-        call.threads.append((thread, [members, *members.values()]))  # A thread drops its arguments when it ends.
+        call.threads.append([thread, [members, *members.values()]])  # A thread drops its arguments when it ends.
         if report := members.get("_invoke_excepthook"):  # Applications and test runners replace the public hook.
             members["_invoke_excepthook"] = partial(_on_uncaught, report)
 
@@ -46,7 +46,14 @@ def _on_thread(thread: Thread) -> None:
 def _on_job(_: object, future: Future[Any], *work: object) -> None:
     if call := current_call():
         starters[future] = call
-        call.threads.append((future, work))
+        call.threads.append(entry := [future, work])
+        future.add_done_callback(partial(_on_done, entry))
+
+
+def _on_done(entry: list[Any], future: Future[Any]) -> None:
+    """A handler may pass more data through its jobs than fits in memory."""
+    if not future._exception:
+        entry[:] = None, None
 
 
 def _on_uncaught(report: Callable[[Thread], None], thread: Thread) -> None:
@@ -61,7 +68,7 @@ async def finish_threads(call: Call) -> RuntimeError | None:
     """Waits for those that have `db`, and returns why the event must fail. It suspends only on the application's loop."""
 
     def using_db() -> list[Thread | Future[Any]]:
-        return [runner for runner, work in call.threads if _is_running(runner) and refers_to(work, call.db)]
+        return [runner for runner, work in call.threads if runner and _is_running(runner) and refers_to(work, call.db)]
 
     left, deadline = set[Thread | Future[Any]](), time.monotonic() + TIMEOUT
     while (running := using_db()) and time.monotonic() < deadline:
