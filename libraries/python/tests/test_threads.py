@@ -2,11 +2,13 @@
 
 import asyncio
 import contextlib
+import gc
 import threading
 import weakref
 from concurrent.futures import ThreadPoolExecutor
 
 import anyio
+import asyncpg
 import psycopg
 import psycopg2.pool
 import psycopg_pool
@@ -196,3 +198,20 @@ def test_data_of_a_finished_job_is_freed_while_the_handler_runs(webhooks):
         assert data() is None
 
     assert webhooks.receive(*signed(1))
+
+
+def test_future_of_a_refused_handler_is_freed(webhooks, url):
+    futures, loop = weakref.WeakSet(), asyncio.new_event_loop()
+    pool = asyncpg.create_pool(url, loop=loop)
+
+    @webhooks.on("job.*")
+    async def handle(event):
+        with ThreadPoolExecutor() as threads:
+            future = threads.submit(int)
+        futures.add(future)
+        await pool.acquire()
+
+    with contextlib.closing(loop), pytest.raises(RuntimeError, match="runs on a loop of its own"):
+        webhooks.receive(*signed(1))
+    gc.collect()
+    assert not futures

@@ -83,8 +83,9 @@ def running(call: Call) -> Iterator[None]:
         _running.reset(token)
         # asyncio logs a task's later error only once nothing refers to the task, and `starters` must not keep threads.
         call.tasks, call.gathers, call.threads = [], [], []
-    if call.mistake:
-        raise call.mistake
+        mistake, call.mistake = call.mistake, None  # Its traceback may have a thread too.
+    if mistake:
+        raise mistake
 
 
 def originating_call() -> Call | None:
