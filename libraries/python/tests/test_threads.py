@@ -215,3 +215,9 @@ def test_future_of_a_refused_handler_is_freed(webhooks, url):
         webhooks.receive(*signed(1))
     gc.collect()
     assert not futures
+
+
+def test_write_of_a_thread_of_a_thread_commits_with_the_event(webhooks, start, name, rows):
+    webhooks.on("job.*")(lambda event, db: start(start, insert_later, db, name) and None)
+    webhooks.receive(*signed(1))
+    assert rows() == [1]

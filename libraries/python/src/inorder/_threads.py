@@ -10,7 +10,7 @@ from functools import cache, partial
 from threading import Thread, current_thread
 from typing import Any
 
-from ._calls import Call, current_call, starters
+from ._calls import Call, starters, writing_call
 from ._hooks import precede
 from ._references import refers_to
 from ._tasks import TIMEOUT
@@ -35,7 +35,7 @@ def observe_threads() -> None:
 def _on_thread(thread: Thread) -> None:
     if type(thread).__module__.startswith("anyio."):
         return  # It also serves the application, and runs each job in the context of its caller.
-    if call := current_call():
+    if (call := writing_call()) and not call.is_over:
         members = vars(thread)
         starters[thread] = call
         call.threads.append([thread, [members, *members.values()]])  # A thread drops its arguments when it ends.
@@ -44,7 +44,7 @@ def _on_thread(thread: Thread) -> None:
 
 
 def _on_job(_: object, future: Future[Any], *work: object) -> None:
-    if call := current_call():
+    if (call := writing_call()) and not call.is_over:
         starters[future] = call
         call.threads.append(entry := [future, work])
         future.add_done_callback(partial(_on_done, entry))
