@@ -221,3 +221,17 @@ def test_write_of_a_thread_of_a_thread_commits_with_the_event(webhooks, start, n
     webhooks.on("job.*")(lambda event, db: start(start, insert_later, db, name) and None)
     webhooks.receive(*signed(1))
     assert rows() == [1]
+
+
+@pytest.mark.parametrize("look", ["result", "exception"])
+def test_error_of_a_finished_job_fails_the_event_unless_the_handler_has_looked(webhooks, look):
+    @webhooks.on("job.*")
+    def handle(event, db):
+        with ThreadPoolExecutor() as threads:
+            future = threads.submit(lambda _: 1 / 0, db if event.seq > 1 else None)
+        with contextlib.suppress(ZeroDivisionError):
+            event.seq == 2 and getattr(future, look)()
+
+    assert webhooks.receive(*signed(1)) and webhooks.receive(*signed(2))
+    with pytest.raises(RuntimeError, match="has not waited for raised ZeroDivisionError"):
+        webhooks.receive(*signed(3))

@@ -29,6 +29,8 @@ def observe_threads() -> None:
     job = getattr(executors, "_WorkItem", None)
     precede(Thread, "start", _on_thread)
     precede(job, "__init__", _on_job)
+    for name in ("result", "exception"):
+        precede(Future, name, lambda future, *_: setattr(future, "_inorder_is_noticed", True))
     precede(job, "run", lambda item, *_: starters.update({current_thread(): starters.get(item.future)}))
 
 
@@ -79,9 +81,10 @@ async def finish_threads(call: Call) -> RuntimeError | None:
             await asyncio.sleep(_POLL)
     if running:
         return RuntimeError(_LEFT)
-    for job in left:
-        if isinstance(job, Future) and not _is_running(job) and not job.cancelled() and (error := job.exception()):
-            return RuntimeError(_UNNOTICED.format(error))
+    for job, work in call.threads:
+        is_unnoticed = job in left or not hasattr(job, "_inorder_is_noticed")
+        if isinstance(job, Future) and job._exception and is_unnoticed and refers_to(work, call.db):
+            return RuntimeError(_UNNOTICED.format(job._exception))
     return None
 
 
