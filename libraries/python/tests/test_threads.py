@@ -19,6 +19,7 @@ from sqlalchemy.ext import asyncio as alchemy
 from test_webhooks import SECRET, signed
 
 import inorder
+from inorder._references import refers_to
 
 
 @pytest.fixture(params=["psycopg", "psycopg2"])
@@ -235,3 +236,30 @@ def test_error_of_a_finished_job_fails_the_event_unless_the_handler_has_looked(w
     assert webhooks.receive(*signed(1)) and webhooks.receive(*signed(2))
     with pytest.raises(RuntimeError, match="has not waited for raised ZeroDivisionError"):
         webhooks.receive(*signed(3))
+
+
+def test_thread_that_has_only_the_pool_of_db_does_not_fail_the_event(url, name, start, monkeypatch):
+    monkeypatch.setattr("inorder._threads.TIMEOUT", 0)
+
+    async def main():
+        async with asyncpg.create_pool(url, min_size=1) as pool:
+            webhooks = inorder.Webhooks(url, name, secrets=SECRET, connect=pool.acquire)
+
+            @webhooks.on("job.*")
+            async def handle(event):
+                start(lambda _: after_a_while(), pool)
+
+            assert await webhooks.receive_async(*signed(1))
+
+    asyncio.run(main())
+
+
+def test_thread_that_has_only_the_worker_or_a_scoped_session_has_no_db(url, name, append, eventually):
+    engine = sqlalchemy.create_engine(url.replace(":", "+psycopg:", 1))
+    scoped, found = orm.scoped_session(orm.sessionmaker(engine)), []
+    worker = inorder.Worker(url, name, connect=scoped)
+    worker.on(f"job.{name}.a")(lambda event, db: found.append(refers_to([worker, scoped], scoped())))
+    append("a")
+    with worker:
+        assert eventually(lambda: found) == [False]
+    engine.dispose()

@@ -2,6 +2,7 @@
 
 import asyncio
 import gc
+import threading
 from contextvars import Context
 from types import CoroutineType, FrameType, FunctionType, ModuleType
 from typing import Any
@@ -10,6 +11,7 @@ from ._late import sync_db
 
 _DEPTH = 8
 _SHARED = (type, ModuleType, FrameType, Context, asyncio.AbstractEventLoop, asyncio.Future)  # These lead everywhere.
+_KEEPERS = [("asyncpg.pool", "Pool"), ("inorder._watchdog", "Watchdog")]  # These have db, but give it to no one.
 
 
 def refers_to(work: Any, db: Any) -> bool:
@@ -23,7 +25,7 @@ def refers_to(work: Any, db: Any) -> bool:
             kind = type(value)  # isinstance would make a lazy proxy load its object.
             if value is db or (_is_orm_state(kind) and value.session is sync_db(db)):
                 return True
-            if id(value) in seen or issubclass(kind, _SHARED):
+            if id(value) in seen or issubclass(kind, _SHARED) or _hides_db(kind):
                 continue
             seen.add(id(value))
             if kind is CoroutineType:  # The depth of the stack does not count.
@@ -31,6 +33,11 @@ def refers_to(work: Any, db: Any) -> bool:
             else:
                 found += (value.__closure__ or ()) if kind is FunctionType else gc.get_referents(value)
     return False
+
+
+def _hides_db(kind: type) -> bool:
+    """A scoped session gives each thread a session of its own."""
+    return kind is threading.local or (getattr(kind, "__module__", None), kind.__name__) in _KEEPERS
 
 
 def _is_orm_state(kind: type) -> bool:
