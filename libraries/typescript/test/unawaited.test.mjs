@@ -156,14 +156,14 @@ for (const name of Object.keys(ORMS)) {
       readEvents: (tx, { flow }) => readEvents(orm.join(tx), flow),
       insert: (tx, { row }) => orm.insert(tx, row('late')),
     })) {
-      test(`a late ${use} stops its handler, also through a nested transaction`, { skip: name === 'sequelize' }, async t => {
+      test(`a late ${use} is refused and stops a known ORM's handler, also through a nested transaction`, async t => {
         for (const enter of [(tx, keep) => keep(tx), orm.nested]) {
           const outcome = await afterHandler(t, orm, async (tx, own) => {
             let kept;
             await enter(tx, async inner => void (kept = inner));
             return () => assert.rejects(async () => work(kept, own));
           });
-          assert.deepEqual(outcome, { isStopped: true, rows: [], seqs: [] });
+          assert.deepEqual(outcome, { isStopped: name !== 'sequelize', rows: [], seqs: [] });
         }
       });
     }
