@@ -263,3 +263,42 @@ def test_thread_that_has_only_the_worker_or_a_scoped_session_has_no_db(url, name
     with worker:
         assert eventually(lambda: found) == [False]
     engine.dispose()
+
+
+@pytest.mark.parametrize("is_awaited", [False, True])
+def test_early_error_of_run_in_executor_fails_the_event_unless_it_is_caught(url, name, is_awaited):
+    webhooks = inorder.Webhooks(url, name, secrets=SECRET)
+
+    @webhooks.on("job.*")
+    async def handle(event, db):
+        job = asyncio.get_running_loop().run_in_executor(None, lambda _: 1 / 0, db)
+        with contextlib.suppress(ZeroDivisionError):
+            await (job if is_awaited else asyncio.wait([job]))
+
+    with contextlib.nullcontext() if is_awaited else pytest.raises(RuntimeError, match="raised ZeroDivisionError"):
+        assert webhooks.receive(*signed(1))
+
+
+def test_log_names_the_event_whose_thread_writes_late(url, name, start, rows, eventually, caplog):
+    webhooks, handled, shared, refused = inorder.Webhooks(url, name, secrets=SECRET), threading.Event(), {}, []
+    find = type("Registry", (), {"shared": shared})  # Like a global variable, a class hides db from the worker.
+
+    def write():
+        handled.wait()
+        try:
+            insert_later(find.shared["db"], name)
+        except RuntimeError as error:
+            refused.append(error)
+
+    @webhooks.on("job.*")
+    def handle(event, db):
+        shared["db"] = db
+        start(write)
+
+    try:
+        for seq in (1, 2, 3):
+            webhooks.receive(*signed(seq))
+    finally:
+        handled.set()
+    eventually(lambda: len(refused) == 3)
+    assert all(f"seq {seq} of flow 'A'" in caplog.text for seq in (1, 2, 3))

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any
 from weakref import WeakKeyDictionary
 
-from ._calls import Call, originating_call
+from ._calls import Call, originating_call, writing_call
 
 _REFUSED = "db was used after its handler had ended, outside the event's transaction; await every task in the handler"
 
@@ -102,6 +102,8 @@ def note_use(db: Any, *_: object, is_private: bool = False) -> None:
         on_late_use = _reaction(call) if call.is_over and (is_private or is_stale) else None
     else:  # Without the call, this looks like the application's own use of anything that it shares.
         on_late_use = loan.on_late_use if (is_private or loan.is_private) and loan.runner != _runner() else None
+        if on_late_use and (starter := writing_call()) and starter.is_over and key is _key(starter.db):
+            _reaction(starter)()  # The thread may work for the call that has started it, or for the last one.
     if on_late_use:
         on_late_use()
         raise RuntimeError(_REFUSED)

@@ -31,6 +31,7 @@ def observe_threads() -> None:
     precede(job, "__init__", _on_job)
     for name in ("result", "exception"):
         precede(Future, name, lambda future, *_: setattr(future, "_inorder_is_noticed", True))
+    precede(asyncio.futures, "_chain_future", _on_chained)
     precede(job, "run", lambda item, *_: starters.update({current_thread(): starters.get(item.future)}))
 
 
@@ -58,6 +59,16 @@ def _on_done(entry: list[Any], future: Future[Any]) -> None:
         entry[:] = None, None
 
 
+def _on_chained(future: Any, copy: object) -> None:
+    """`run_in_executor` retrieves a job's error only to copy it to the future that it returns."""
+    if future in starters:
+        future._inorder_copy = copy
+
+
+def _is_noticed(job: Future[Any]) -> bool:
+    return hasattr(job, "_inorder_is_noticed") and not getattr(vars(job).get("_inorder_copy"), "_log_traceback", False)
+
+
 def _on_uncaught(report: Callable[[Thread], None], thread: Thread) -> None:
     """Even `join` does not raise a thread's error, so the event would commit without the rest of its writes."""
     call, error = starters.get(thread), sys.exc_info()[1]
@@ -82,8 +93,7 @@ async def finish_threads(call: Call) -> RuntimeError | None:
     if running:
         return RuntimeError(_LEFT)
     for job, work in call.threads:
-        is_unnoticed = job in left or not hasattr(job, "_inorder_is_noticed")
-        if isinstance(job, Future) and job._exception and is_unnoticed and refers_to(work, call.db):
+        if isinstance(job, Future) and job._exception and (job in left or not _is_noticed(job)) and refers_to(work, call.db):
             return RuntimeError(_UNNOTICED.format(job._exception))
     return None
 
