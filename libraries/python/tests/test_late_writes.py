@@ -3,7 +3,9 @@
 import asyncio
 import contextlib
 import contextvars
+import queue
 import sqlite3
+import threading
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from itertools import product
@@ -349,3 +351,48 @@ def test_log_names_each_event_with_a_late_write_once(url, name, rows, caplog):
             write()
     errors = [each.getMessage() for each in caplog.records if each.levelname == "ERROR"]
     assert len(errors) == 2 and "seq 1 of flow 'A'" in errors[0] and "seq 2 of flow 'A'" in errors[1]
+
+
+@pytest.mark.parametrize("library", [*PRIVATE, "psycopg pool"])
+def test_late_write_of_a_done_callback_stops_the_handler(url, name, connect, rows):
+    webhooks, handled = inorder.Webhooks(url, name, secrets=SECRET, connect=connect), threading.Event()
+    with ThreadPoolExecutor() as threads:
+        webhooks.on("job.*")(lambda event, db: threads.submit(handled.wait).add_done_callback(lambda _: insert(db, name)))
+        try:
+            webhooks.receive(*signed(1))
+        finally:
+            handled.set()
+    assert rows() == [] and "seq 1 of flow 'A'" in str(webhooks.outage)
+
+
+@pytest.mark.parametrize("library", ["psycopg own", "psycopg pool"])
+def test_thread_that_a_handler_has_started_may_serve_later_handlers_and_borrow(url, name, connect, rows):
+    webhooks, jobs, threads = inorder.Webhooks(url, name, secrets=SECRET, connect=connect), queue.Queue(), []
+
+    def serve():
+        for job in iter(jobs.get, None):
+            with contextlib.suppress(RuntimeError):
+                job()
+            del job
+            jobs.task_done()
+
+    def borrow():
+        with connect() if connect else psycopg.connect(url) as db:
+            insert(db, name, 3)
+
+    @webhooks.on("job.*")
+    def handle(event, db):
+        if not threads:
+            threads.append(threading.Thread(target=serve))
+            threads[0].start()
+        jobs.put(partial(insert, db, name, event.seq))
+        jobs.join()
+
+    try:
+        webhooks.receive(*signed(1))
+        webhooks.receive(*signed(2))
+        jobs.put(borrow)
+    finally:
+        jobs.put(None)
+        threads[0].join()
+    assert (rows(), webhooks.outage) == ([1, 2, 3], None)

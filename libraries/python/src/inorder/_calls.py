@@ -94,7 +94,7 @@ def originating_call() -> Call | None:
 
 
 def writing_call() -> Call | None:
-    """Also covers a thread or executor job without the call's context. It may serve later calls, so it stops no handler."""
+    """Also covers a thread or executor job without the call's context. Such a thread may also serve later calls."""
     return _running.get() or starters.get(threading.current_thread())
 
 

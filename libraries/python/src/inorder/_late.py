@@ -20,7 +20,7 @@ class _Loan:
     is_private: bool = False  # Whether no one but the package can borrow it
     is_known: bool = False  # Whether the package sees everyone who borrows it
     is_held: bool = False  # Whether the package has it now
-    borrower: object = None  # `on_late_use` of the call whose task has borrowed it
+    borrower: object = None  # `on_late_use` of the call whose task or thread has borrowed it
     runner: int = 0  # the task or thread in which the package uses it
     on_late_use: Callable[[], None] | None = None  # that of its last call, unless another one is running
 
@@ -49,7 +49,7 @@ def _runner() -> int:
 
 def note_loan(db: Any) -> None:
     """Call it when a pool lends the connection, which may have been an earlier handler's `db`."""
-    loan, call = _loan(db), originating_call()
+    loan, call = _loan(db), writing_call()
     loan.is_known, loan.borrower = True, call and call.on_late_use
 
 
@@ -92,18 +92,23 @@ def _reaction(call: Call) -> Callable[[], None]:
 
 def note_use(db: Any, *_: object, is_private: bool = False) -> None:
     """Raises if `db` is used after its handler has ended, and stops that handler if it had succeeded."""
-    call, key = originating_call(), _key(db)
+    origin, key = originating_call(), _key(db)
     loan = _loans[key] if key in _loans else _Loan()  # `get` raises for the proxy of an asyncpg pool
+    # While a handler runs on db, a thread that an earlier one has started may be working for it.
+    call = writing_call() if loan.on_late_use else origin
+    reactions = []
     if call and key is _key(call.db):
         # A pool lends a driver's connection again, but makes a new session or proxy for each borrower.
         # A scoped session also serves the next job of the handler's thread.
         may_be_lent_again = not loan.is_held and (call.db is call.connection or _runner() == call.blocked_thread)
         is_stale = loan.borrower is not call.on_late_use if loan.is_known else not may_be_lent_again
-        on_late_use = _reaction(call) if call.is_over and (is_private or is_stale) else None
-    else:  # Without the call, this looks like the application's own use of anything that it shares.
-        on_late_use = loan.on_late_use if (is_private or loan.is_private) and loan.runner != _runner() else None
-        if on_late_use and (starter := writing_call()) and starter.is_over and key is _key(starter.db):
-            _reaction(starter)()  # The thread may work for the call that has started it, or for the last one.
-    if on_late_use:
-        on_late_use()
+        if call.is_over and (is_private or is_stale):
+            reactions.append(_reaction(call))
+    # Without the call's context, this looks like the application's own use of anything that it shares.
+    is_foreign = (is_private or loan.is_private) and loan.runner != _runner()
+    if loan.on_late_use and is_foreign and not (origin and key is _key(origin.db)):
+        reactions.append(loan.on_late_use)
+    for react in reactions:
+        react()
+    if reactions:
         raise RuntimeError(_REFUSED)
