@@ -163,7 +163,7 @@ for (const name of Object.keys(ORMS)) {
             await enter(tx, async inner => void (kept = inner));
             return () => assert.rejects(async () => work(kept, own));
           });
-          assert.deepEqual(outcome, { isStopped: name !== 'sequelize', rows: [], seqs: [] });
+          assert.deepEqual(outcome, { isStopped: name !== 'sequelize' || use === 'append', rows: [], seqs: [] });
         }
       });
     }
