@@ -163,7 +163,9 @@ for (const name of Object.keys(ORMS)) {
             await enter(tx, async inner => void (kept = inner));
             return () => assert.rejects(async () => work(kept, own));
           });
-          assert.deepEqual(outcome, { isStopped: name !== 'sequelize' || use === 'append', rows: [], seqs: [] });
+          // With a custom adapter, the package sees only its own append on the object that the handler has got.
+          const isStopped = name !== 'sequelize' || (use === 'append' && enter !== orm.nested);
+          assert.deepEqual(outcome, { isStopped, rows: [], seqs: [] });
         }
       });
     }
