@@ -258,7 +258,7 @@ def test_thread_that_has_only_the_worker_or_a_scoped_session_has_no_db(url, name
     engine = sqlalchemy.create_engine(url.replace(":", "+psycopg:", 1))
     scoped, found = orm.scoped_session(orm.sessionmaker(engine)), []
     worker = inorder.Worker(url, name, connect=scoped)
-    worker.on(f"job.{name}.a")(lambda event, db: found.append(refers_to([worker, scoped], scoped())))
+    worker.on(f"job.{name}.a")(lambda event, db: found.append(refers_to([worker, scoped], scoped(), on_other_thread=True)))
     append("a")
     with worker:
         assert eventually(lambda: found) == [False]
@@ -302,3 +302,21 @@ def test_log_names_the_event_whose_thread_writes_late(url, name, start, rows, ev
         handled.set()
     eventually(lambda: len(refused) == 3)
     assert all(f"seq {seq} of flow 'A'" in caplog.text for seq in (1, 2, 3))
+
+
+@pytest.mark.filterwarnings("ignore:coroutine .* was never awaited")
+def test_dropped_coroutine_that_has_a_scoped_session_fails_the_event(url, name):
+    engine = sqlalchemy.create_engine(url.replace(":", "+psycopg:", 1))
+    scoped = orm.scoped_session(orm.sessionmaker(engine))
+    webhooks = inorder.Webhooks(url, name, secrets=SECRET, connect=scoped)
+
+    async def save(sessions):
+        sessions.flush()
+
+    @webhooks.on("job.*")
+    async def handle(event):
+        save(scoped)
+
+    with pytest.raises(RuntimeError, match="without await"):
+        webhooks.receive(*signed(1))
+    engine.dispose()

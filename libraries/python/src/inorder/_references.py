@@ -14,7 +14,7 @@ _SHARED = (type, ModuleType, FrameType, Context, asyncio.AbstractEventLoop, asyn
 _KEEPERS = [("asyncpg.pool", "Pool"), ("inorder._watchdog", "Watchdog")]  # These have db, but give it to no one.
 
 
-def refers_to(work: Any, db: Any) -> bool:
+def refers_to(work: Any, db: Any, *, on_other_thread: bool = False) -> bool:
     """Follows the references of a suspended call stack or of arguments, as through a decorator or a repository."""
     if getattr(work, "__qualname__", "") == "Connection._cancel":
         return False  # With this task, asyncpg cancels a statement.
@@ -25,7 +25,7 @@ def refers_to(work: Any, db: Any) -> bool:
             kind = type(value)  # isinstance would make a lazy proxy load its object.
             if value is db or (_is_orm_state(kind) and value.session is sync_db(db)):
                 return True
-            if id(value) in seen or issubclass(kind, _SHARED) or _hides_db(kind):
+            if id(value) in seen or issubclass(kind, _SHARED) or _hides_db(kind, on_other_thread):
                 continue
             seen.add(id(value))
             if kind is CoroutineType:  # The depth of the stack does not count.
@@ -35,9 +35,9 @@ def refers_to(work: Any, db: Any) -> bool:
     return False
 
 
-def _hides_db(kind: type) -> bool:
+def _hides_db(kind: type, on_other_thread: bool) -> bool:
     """A scoped session gives each thread a session of its own."""
-    return kind is threading.local or (getattr(kind, "__module__", None), kind.__name__) in _KEEPERS
+    return (on_other_thread and kind is threading.local) or (getattr(kind, "__module__", None), kind.__name__) in _KEEPERS
 
 
 def _is_orm_state(kind: type) -> bool:

@@ -72,7 +72,7 @@ def _is_noticed(job: Future[Any]) -> bool:
 def _on_uncaught(report: Callable[[Thread], None], thread: Thread) -> None:
     """Even `join` does not raise a thread's error, so the event would commit without the rest of its writes."""
     call, error = starters.get(thread), sys.exc_info()[1]
-    if call and isinstance(error, Exception) and any(it is thread and refers_to(work, call.db) for it, work in call.threads):
+    if call and isinstance(error, Exception) and any(it is thread and _has_db(work, call) for it, work in call.threads):
         call.mistake = call.mistake or RuntimeError(_UNCAUGHT.format(error))
     report(thread)
 
@@ -81,7 +81,7 @@ async def finish_threads(call: Call) -> RuntimeError | None:
     """Waits for those that have `db`, and returns why the event must fail. It suspends only on the application's loop."""
 
     def using_db() -> list[Thread | Future[Any]]:
-        return [runner for runner, work in call.threads if runner and _is_running(runner) and refers_to(work, call.db)]
+        return [runner for runner, work in call.threads if runner and _is_running(runner) and _has_db(work, call)]
 
     left, deadline = set[Thread | Future[Any]](), time.monotonic() + TIMEOUT
     while (running := using_db()) and time.monotonic() < deadline:
@@ -93,10 +93,14 @@ async def finish_threads(call: Call) -> RuntimeError | None:
     if running:
         return RuntimeError(_LEFT)
     for job, work in call.threads:
-        if isinstance(job, Future) and job._exception and (job in left or not _is_noticed(job)) and refers_to(work, call.db):
+        if isinstance(job, Future) and job._exception and (job in left or not _is_noticed(job)) and _has_db(work, call):
             return RuntimeError(_UNNOTICED.format(job._exception))
     return None
 
 
 def _is_running(runner: Thread | Future[Any]) -> bool:
     return runner.is_alive() if isinstance(runner, Thread) else not runner.done()
+
+
+def _has_db(work: object, call: Call) -> bool:
+    return refers_to(work, call.db, on_other_thread=True)
