@@ -13,7 +13,7 @@ class Receiver(BaseHTTPRequestHandler):
         if not signed or abs(time.time() - int(sent)) > 300:
             return self.send_error(401)
         event = json.loads(body)["event"]
-        print(event["flow_id"], event["seq"], event["kind"], flush=True)  # Your code goes here; deduplicate by msg_id.
+        print(event["flow_id"], event["seq"], event["kind"], flush=True)  # Your code goes here; drop repeats first.
         self.send_response_only(204)  # Acknowledge only after the work is done.
         self.end_headers()
 

@@ -57,6 +57,22 @@ def test_worker_subscribes_and_the_most_specific_handler_gets_a_typed_payload(wo
     assert seen == [Priced(Decimal("1.123456789012345678")), Named(name="a"), (4, '{"a":1.50}', True)]
 
 
+def test_handler_can_tell_a_replayed_event_from_a_new_one(worker, append, consumer, name, eventually):
+    seen = []
+    worker.on(f"job.{name}.*")(lambda event: seen.append(event))
+    append("a", {})
+
+    with worker:
+        eventually(lambda: len(seen) == 1)
+        consumer.post(f"/subscriptions/{name}/replay", json={"actor": "test", "reason": "test"}).raise_for_status()
+        eventually(lambda: len(seen) == 2)
+        append("a", {})
+        eventually(lambda: len(seen) == 3)
+    assert [(event.seq, event.is_history) for event in seen] == [(1, False), (1, True), (2, False)]
+    assert seen[0].replayed_at is seen[2].replayed_at is None
+    assert seen[0].committed_at <= seen[1].replayed_at <= seen[2].committed_at
+
+
 def invalid_payload(event: Event[Named]):
     pass
 

@@ -28,6 +28,10 @@ export interface Event<Payload = Record<string, unknown>> extends RecordedEvent<
   committedAt: Date | null;
   traceparent: string | null;
   attempt: number;
+  /** The time of the replay that hands it out, if one does. */
+  replayedAt?: Date | null;
+  /** True in a replay, unless the subscription had missed or skipped the event. For history, send no mail again. */
+  isHistory?: boolean;
   /** Returns a key that is the same in every attempt. `purpose` tells the calls for one event apart. */
   idempotencyKey(purpose: string): string;
 }
@@ -56,6 +60,8 @@ interface WireContext {
   committed_at?: string | null;
   traceparent?: string | null;
   attempt: number;
+  replayed_at?: string | number | null;
+  is_history?: boolean | null;
 }
 
 export function recorded({ seq, event_id, kind, schema, payload }: WireEvent): RecordedEvent {
@@ -63,10 +69,11 @@ export function recorded({ seq, event_id, kind, schema, payload }: WireEvent): R
 }
 
 export function received(event: WireEvent & WireContext, json: string): Event {
-  const { source = null, traceparent = null, committed_at, attempt } = event;
+  const { source = null, traceparent = null, committed_at, attempt, replayed_at } = event;
   return {
     ...recorded(event), flowId: event.flow_id, source, json, traceparent, attempt,
     committedAt: committed_at ? new Date(committed_at) : null,
+    replayedAt: replayed_at == null ? null : new Date(replayed_at), isHistory: event.is_history === true,
     idempotencyKey: purpose => hash([source, event.flow_id, event.seq, event.event_id, purpose].join('\n')),
   };
 }

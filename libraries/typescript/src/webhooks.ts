@@ -14,6 +14,8 @@ import { leased } from './lease.js';
 import { guarded } from './transaction.js';
 
 type DbOf<Store> = Store extends string ? undefined : TransactionOf<Store>;
+/** The IDs under which a request is recorded, each with whether an earlier record of it makes the request a repeat. */
+type Ids = Map<string, boolean>;
 
 const BODY_BYTES = 1 << 20;
 const BUSY = 'An earlier request for this flow is still being handled';
@@ -69,12 +71,13 @@ export class Webhooks<Store extends Pool | Orm | string> extends Handlers<DbOf<S
     const event = received({ ...message, ...message.event }, parse(json) ? json : JSON.stringify(message.event.payload));
     const flow = [this.subscription, event.source, event.flowId].join('\n');
     // The ID covers the producer, the seq and any replay. Comparing seqs would drop older events that are new here.
-    const id = String(named['webhook-id']);
+    const ids: Ids = new Map([[String(named['webhook-id']), true]]);
+    if (message.original_id) ids.set(message.original_id, message.is_history === false);
     const store = this.#store;
     // A request that has timed out may still be running when its retry arrives.
     if (this.#running.has(flow)) throw new Error(BUSY);
     this.#running.add(flow);
-    return (typeof store === 'string' ? this.#inFolder(store, id, event) : this.#inDatabase(store, id, event, flow))
+    return (typeof store === 'string' ? this.#inFolder(store, ids, event) : this.#inDatabase(store, ids, event, flow))
       .finally(() => this.#running.delete(flow));
   }
 
@@ -90,25 +93,27 @@ export class Webhooks<Store extends Pool | Orm | string> extends Handlers<DbOf<S
       'No signature matches, or the timestamp is over 5 minutes off; check the secret, and pass the unchanged body');
   }
 
-  async #inDatabase(store: Adapter<DbOf<Store>>, id: string, event: Event, flow: string): Promise<boolean> {
+  async #inDatabase(store: Adapter<DbOf<Store>>, ids: Ids, event: Event, flow: string): Promise<boolean> {
     await (this.#table ??= leased(store, db => select(store.join(db), CREATE))).catch((error: unknown) => {
       this.#table = undefined;
       throw error;
     });
     return leased(store, async db => {
       if ((await select(store.join(db), LOCK, [flow])).length === 0) throw new Error(BUSY);
-      if ((await select(store.join(db), STORE, [this.subscription, id])).length === 0) return false;
+      for (const [id, counts] of ids) {
+        if ((await select(store.join(db), STORE, [this.subscription, id])).length === 0 && counts) return false;
+      }
       await this.handle(event, db);
       return true;
     });
   }
 
-  async #inFolder(folder: string, id: string, event: Event): Promise<boolean> {
-    const file = join(folder, `${this.subscription}-${hash(id)}`);
+  async #inFolder(folder: string, ids: Ids, event: Event): Promise<boolean> {
+    const fileOf = (id: string): string => join(folder, `${this.subscription}-${hash(id)}`);
     await mkdir(folder, { recursive: true });
-    if (existsSync(file)) return false;
+    if ([...ids].some(([id, counts]) => counts && existsSync(fileOf(id)))) return false;
     await this.handle(event, undefined as DbOf<Store>);
-    await writeFile(file, '', { flush: true });
+    for (const id of ids.keys()) await writeFile(fileOf(id), '', { flush: true });
     return true;
   }
 }

@@ -43,6 +43,25 @@ for (const [place, store] of Object.entries({ 'a folder': folder, PostgreSQL: po
     }
   });
 
+  test(`with ${place}, a replayed miss is handled unless the event was, and history always is`, async t => {
+    const name = newName(t);
+    const events = [];
+    const replayed = (seq, day, is_history) =>
+      signed(seq, { origin: `replay${day}`, replayed_at: `2031-01-0${day}T00:00:00.000Z`, is_history, original_id: `msg_${seq}` });
+    for (const [request, isNew] of [
+      [signed(1), true],
+      [replayed(1, 1, false), false],
+      [replayed(2, 1, false), true],
+      [replayed(2, 2, false), false],
+      [signed(2), false],
+      [replayed(2, 3, true), true],
+      [replayed(2, 3, true), false],
+    ]) {
+      assert.equal(await receiver(name, async event => events.push(event)).receive(...request), isNew, request[0]);
+    }
+    assert.deepEqual(events.map(event => [event.replayedAt?.getUTCDate(), event.isHistory]), [[undefined, false], [1, false], [3, true]]);
+  });
+
   test(`with ${place}, a retry is refused while the first request is running`, async t => {
     const name = newName(t);
     const retry = () => (store === pool ? receiver(name) : webhooks).receive(...signed(1));

@@ -35,6 +35,21 @@ test('the worker subscribes, and the most specific handler gets the parsed paylo
   assert.deepEqual(seen, [12, [3, '{"a":1.50}', true]]);
 });
 
+test('a handler can tell a replayed event from a new one', async t => {
+  const { name, worker, add, runUntil } = setUp(t);
+  const seen = [];
+  worker.on(`job.${name}.*`, async event => seen.push(event));
+  await add('a', {});
+  await runUntil(() => seen.length === 1);
+
+  await consumer('POST', `/subscriptions/${name}/replay`, { actor: 'test', reason: 'test' });
+  await add('a', {});
+  await runUntil(() => seen.length === 3);
+
+  assert.deepEqual(seen.map(event => [event.seq, event.isHistory, event.replayedAt !== null]), [[1, false, false], [1, true, true], [2, false, false]]);
+  assert.ok(seen[1].replayedAt >= seen[0].committedAt);
+});
+
 for (const [message, handler] of Object.entries({
   'status:': () => Promise.reject({ status: 'a\0b' }),
   'is a generator': async function* () { yield; },

@@ -49,7 +49,11 @@ class RecordedEvent:
 
 @dataclass(frozen=True)
 class Event(Generic[Payload_co]):
-    """An event for a handler. `json` is the payload's exact text."""
+    """An event for a handler. `json` is the payload's exact text.
+
+    `replayed_at` is the time of the replay that hands it out, if one does. `is_history` is then true, unless the
+    subscription had missed or skipped the event. For history, update your tables, but send no mail again.
+    """
 
     flow_id: str
     seq: int
@@ -62,6 +66,8 @@ class Event(Generic[Payload_co]):
     committed_at: datetime | None = None
     traceparent: str | None = None
     attempt: int = 1
+    replayed_at: datetime | None = None
+    is_history: bool = False
 
     def idempotency_key(self, purpose: str) -> str:
         """Returns a key that is the same in every attempt. `purpose` tells the calls for one event apart."""

@@ -23,12 +23,16 @@ from ._sql import ENDED, guarded, query
 _CREATE = """CREATE TABLE IF NOT EXISTS inorder_webhook (subscription text, id text,
     handled_at timestamptz NOT NULL DEFAULT CURRENT_TIMESTAMP, PRIMARY KEY (subscription, id))"""
 _FIND = "SELECT 1 FROM inorder_webhook WHERE subscription = :subscription AND id = :id"
-_STORE = "INSERT INTO inorder_webhook (subscription, id) VALUES (:subscription, :id)"
+_STORE = "INSERT INTO inorder_webhook (subscription, id) VALUES (:subscription, :id) ON CONFLICT DO NOTHING"
 _LOCK = "SELECT pg_try_advisory_xact_lock(hashtextextended(:flow, 0))"
 _LOCK_TABLE = "SELECT pg_advisory_xact_lock(hashtextextended('inorder_webhook', 0))::text"
 _DENIED = {True: sqlite3.SQLITE_DENY, False: sqlite3.SQLITE_OK}
 _BUSY = "An earlier request for this flow is still being handled"
 _NOT_AWAITED = "{}: an event was not handled, and a 2xx response loses it. Write await receive_async(...), and then respond"
+
+
+# The keys under which a request is recorded, each with whether an earlier record of it makes the request a repeat.
+Keys = list[tuple[dict[str, str], bool]]
 
 
 class _SqliteConnection(sqlite3.Connection):
@@ -53,8 +57,8 @@ class Receiver(Handlers):
         self._running: dict[tuple[int, str], object] = {}
 
     @contextmanager
-    def _request(self, body: bytes, headers: Any) -> Iterator[tuple[Event[Any], dict[str, str]]]:
-        """Yields the event, and the key of its record."""
+    def _request(self, body: bytes, headers: Any) -> Iterator[tuple[Event[Any], Keys]]:
+        """Yields the event, and the keys of its records."""
         headers = {name.lower(): value for name, value in headers.items()}
         self._verify(body, headers)
         message = json.loads(body, parse_float=Decimal)
@@ -65,7 +69,8 @@ class Receiver(Handlers):
             raise RuntimeError(_BUSY)
         try:
             # The ID covers the producer, the seq and any replay. Comparing seqs would drop older events that are new.
-            yield event, {"subscription": self.subscription, "id": headers["webhook-id"]}
+            ids = [(headers["webhook-id"], True), (message.get("original_id"), message.get("is_history") is False)]
+            yield event, [({"subscription": self.subscription, "id": each}, counts) for each, counts in ids if each]
         finally:
             del self._running[flow]
 
@@ -81,11 +86,12 @@ class Receiver(Handlers):
                 return
         raise InvalidWebhook("No signature matches, or the timestamp is over 5 minutes off; check the secret")
 
-    async def _in_postgres(self, driver: Driver, event: Event[Any], key: dict[str, str]) -> bool:
+    async def _in_postgres(self, driver: Driver, event: Event[Any], keys: Keys) -> bool:
         async with driver.transaction(), guarded(driver):
             if await query(driver, _LOCK, flow=self._flow(event)) != [True]:
                 raise RuntimeError(_BUSY)
-            if is_new := bool(await query(driver, _STORE + " ON CONFLICT DO NOTHING RETURNING 1", **key)):
+            fresh = [await query(driver, _STORE + " RETURNING 1", **key) or not counts for key, counts in keys]
+            if is_new := all(fresh):
                 await self._handle(event, driver.db, driver)
         return is_new
 
@@ -134,10 +140,10 @@ class Webhooks(Receiver):
 
         Raises `InvalidWebhook`, or whatever the handler raises.
         """
-        with self._request(body, headers) as (event, key):
+        with self._request(body, headers) as (event, keys):
             if self._own:
-                return finish(self._receive(self._connect or self._own, event, key, is_async=False))
-            with self._in_sqlite(event, key) as db:
+                return finish(self._receive(self._connect or self._own, event, keys, is_async=False))
+            with self._in_sqlite(event, keys) as db:
                 if db is not None:
                     finish(self._handle(event, db, None))
                 return db is not None
@@ -151,22 +157,22 @@ class Webhooks(Receiver):
     async def _receive_async(self, body: bytes, headers: Any) -> bool:
         if not self._connect:
             raise TypeError("receive_async needs connect, such as an async_sessionmaker; or call receive on a thread")
-        with self._request(body, headers) as (event, key):
-            return await self._receive(self._connect, event, key, is_async=True)
+        with self._request(body, headers) as (event, keys):
+            return await self._receive(self._connect, event, keys, is_async=True)
 
-    async def _receive(self, connect: Any, event: Event[Any], key: dict[str, str], *, is_async: bool) -> bool:
+    async def _receive(self, connect: Any, event: Event[Any], keys: Keys, *, is_async: bool) -> bool:
         async with borrow(connect, is_async=is_async) as db:
-            return await self._in_postgres(driver_for(db, is_async=is_async), event, key)
+            return await self._in_postgres(driver_for(db, is_async=is_async), event, keys)
 
     def _database(self) -> str:
         return self._own.database() if self._own else self._path
 
     @contextmanager
-    def _in_sqlite(self, event: Event[Any], key: dict[str, str]) -> Iterator[Any]:
+    def _in_sqlite(self, event: Event[Any], keys: Keys) -> Iterator[Any]:
         """Yields the connection, or None for a repeat. Only a handler that takes it holds the one write lock."""
         db = sqlite3.connect(self._path, timeout=30, isolation_level=None, cached_statements=0, factory=_SqliteConnection)
         with closing(db):
-            if db.execute(_FIND, key).fetchall():
+            if any(counts and db.execute(_FIND, key).fetchall() for key, counts in keys):
                 yield None
                 return
             db.execute("BEGIN IMMEDIATE" if self._route(event).takes_db else "BEGIN")
@@ -181,5 +187,5 @@ class Webhooks(Receiver):
             if not db.in_transaction:
                 raise RuntimeError(ENDED)
             db.set_authorizer(lambda *_: sqlite3.SQLITE_OK)
-            db.execute(_STORE, key)
+            db.executemany(_STORE, [key for key, _ in keys])
             db.execute("COMMIT")

@@ -17,7 +17,7 @@ class Webhooks(DjangoHandlers, Receiver):
 
     def receive(self, body: bytes, headers: Any) -> bool:
         """Handles a request, given its unchanged body. Respond with 2xx if this returns; False means a repeat."""
-        with self._request(body, headers) as (event, key):
+        with self._request(body, headers) as (event, keys):
             driver = driver_for(connection(self.using), is_async=False)
             finish(create_table(driver))  # Tests change the database, and a request can roll the table back.
-            return finish(self._in_postgres(driver, event, key))
+            return finish(self._in_postgres(driver, event, keys))

@@ -31,7 +31,8 @@ public final class ConsumerSchema {
               "sqlite/015-upstream.sql",
               "sqlite/016-retention.sql",
               "sqlite/017-accounting.sql",
-              "sqlite/018-oldest-release.sql"));
+              "sqlite/018-oldest-release.sql",
+              "sqlite/019-replayed-history.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -58,7 +59,8 @@ public final class ConsumerSchema {
               "postgres/018-accounting.sql",
               "postgres/019-set-based-take.sql",
               "postgres/020-oldest-release.sql",
-              "postgres/021-batch-guard.sql"),
+              "postgres/021-batch-guard.sql",
+              "postgres/022-replayed-history.sql"),
           List.of(
               "position_raise",
               "position_refresh",
@@ -95,6 +97,7 @@ public final class ConsumerSchema {
               "subscribe",
               "take",
               "take_with_context",
+              "replay_of",
               "peek",
               "fail"),
           Map.of("inbox_log", List.of("archive", "typed_archive")),

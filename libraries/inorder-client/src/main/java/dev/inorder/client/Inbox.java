@@ -3,12 +3,17 @@ package dev.inorder.client;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The SQL that a worker runs for one subscription. */
 final class Inbox {
+  /** This is what the SQL function {@code replay_of} reads, which release 0.4 lacks. */
+  private static final String REPLAY =
+      "pg_catalog.split_part(pg_catalog.split_part(pg_catalog.current_setting('inorder.replays', true), pg_catalog.concat(pg_catalog.chr(10), seq, ' ', flow_id, pg_catalog.chr(9)), 2), pg_catalog.chr(10), 1)";
+
   private static final String TAKE =
       guarded("committed_at, traceparent, attempt", "take_with_context");
   private static final String TAKE_WITHOUT_CONTEXT =
@@ -33,8 +38,9 @@ final class Inbox {
   }
 
   private static String guarded(String context, String function) {
-    return "%s; SELECT source, flow_id, seq, event_id, kind, schema, payload, %s, %s FROM %%s.%s(?, ?); %s"
-        .formatted(BatchGuard.ENABLE, context, BatchGuard.MARK, function, BatchGuard.DECLARE);
+    return "%s; SELECT source, flow_id, seq, event_id, kind, schema, payload, %s, %s, %s FROM %%s.%s(?, ?); %s"
+        .formatted(
+            BatchGuard.ENABLE, context, REPLAY, BatchGuard.MARK, function, BatchGuard.DECLARE);
   }
 
   /** If there are events, the transaction cannot commit until its {@link BatchGuard} allows it. */
@@ -73,17 +79,23 @@ final class Inbox {
 
   private static ReceivedEvent event(ResultSet row) throws SQLException {
     var committedAt = row.getObject(8, OffsetDateTime.class);
-    return new ReceivedEvent(
-        row.getString(1),
-        row.getString(2),
-        row.getLong(3),
-        row.getString(4),
-        row.getString(5),
-        row.getInt(6),
-        row.getString(7),
-        committedAt == null ? null : committedAt.toInstant(),
-        row.getString(9),
-        row.getInt(10));
+    var event =
+        new ReceivedEvent(
+            row.getString(1),
+            row.getString(2),
+            row.getLong(3),
+            row.getString(4),
+            row.getString(5),
+            row.getInt(6),
+            row.getString(7),
+            committedAt == null ? null : committedAt.toInstant(),
+            row.getString(9),
+            row.getInt(10));
+    var replay = row.getString(11);
+    return replay == null || replay.isEmpty()
+        ? event
+        : event.replayed(
+            Instant.ofEpochMilli(Long.parseLong(replay.substring(1))), replay.startsWith("1"));
   }
 
   void fail(Connection connection, ReceivedEvent event, Throwable cause) throws SQLException {

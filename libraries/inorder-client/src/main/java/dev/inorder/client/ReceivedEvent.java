@@ -11,9 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An applied event, as a subscription hands it out. Its context ({@link #committedAt}, {@link
- * #traceparent} and {@link #attempt}) is not among its components, so all attempts at one event are
- * equal.
+ * An applied event, as a subscription hands it out. Its context (such as {@link #committedAt} and
+ * {@link #attempt}) is not among its components, so all attempts at one event are equal.
  *
  * @param source the upstream's name, or else the producer's ID; null until a relay has named it
  * @param flowId the flow, unique within its source
@@ -45,7 +44,7 @@ public record ReceivedEvent(
       @Nullable String traceparent,
       int attempt) {
     this(source, flowId, seq, eventId, kind, schema, payload);
-    new ReceivedContext(committedAt, traceparent, attempt, null).attachTo(this);
+    new ReceivedContext(committedAt, traceparent, attempt, null, false).attachTo(this);
   }
 
   /** When the producer committed it; null if that is not known. */
@@ -61,6 +60,27 @@ public record ReceivedEvent(
   /** 1, plus the failed attempts that the consumer has counted; 0 if it is too old to tell. */
   public int attempt() {
     return ReceivedContext.of(this).attempt();
+  }
+
+  /** The time of the operator's replay that hands it out; null if none does. */
+  public @Nullable Instant replayedAt() {
+    return ReceivedContext.of(this).replayedAt();
+  }
+
+  /**
+   * True in a replay, unless the subscription had missed or skipped the event. For history, update
+   * your tables, but send no mail again.
+   */
+  public boolean isHistory() {
+    return ReceivedContext.of(this).isHistory();
+  }
+
+  /** A copy as a replay would hand it out, for testing a handler. */
+  public ReceivedEvent replayed(Instant replayedAt, boolean isHistory) {
+    var copy = new ReceivedEvent(source, flowId, seq, eventId, kind, schema, payload);
+    new ReceivedContext(committedAt(), traceparent(), attempt(), replayedAt, isHistory)
+        .attachTo(copy);
+    return copy;
   }
 
   /**
@@ -84,8 +104,9 @@ public record ReceivedEvent(
       @Nullable Instant committedAt,
       @Nullable String traceparent,
       int attempt,
-      @Nullable Instant replayedAt) {
-    private static final ReceivedContext UNKNOWN = new ReceivedContext(null, null, 0, null);
+      @Nullable Instant replayedAt,
+      boolean isHistory) {
+    private static final ReceivedContext UNKNOWN = new ReceivedContext(null, null, 0, null, false);
     private static final Map<Key, ReceivedContext> ATTACHED = new ConcurrentHashMap<>();
     private static final ReferenceQueue<ReceivedEvent> COLLECTED = new ReferenceQueue<>();
 

@@ -92,7 +92,8 @@ public final class WebhookVerifier {
             time(body.path("committed_at").asText()),
             body.path("traceparent").textValue(),
             body.path("attempt").asInt(),
-            time(body.path("replayed_at").asText()))
+            time(body.path("replayed_at").asText()),
+            body.path("is_history").asBoolean())
         .attachTo(received);
     return new Webhook(
         id, received, body.path("state").asText(), body.path("previous_seq").asLong());

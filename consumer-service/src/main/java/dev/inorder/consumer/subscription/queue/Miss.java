@@ -6,8 +6,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Consecutive events of a flow that a subscription wanted, or may have wanted, and did not get. */
-public record Miss(Cause cause, String flow, long firstSeq, long lastSeq) {
+/**
+ * Consecutive events of a flow that a subscription wanted, or may have wanted, and did not get.
+ *
+ * @param isHistory whether it was an event that a replay had queued as history
+ */
+public record Miss(Cause cause, String flow, long firstSeq, long lastSeq, boolean isHistory) {
+  public Miss(Cause cause, String flow, long firstSeq, long lastSeq) {
+    this(cause, flow, firstSeq, lastSeq, false);
+  }
+
   /** Why events were missed. */
   public enum Cause implements Word {
     /** The consumer got a base in their place. */

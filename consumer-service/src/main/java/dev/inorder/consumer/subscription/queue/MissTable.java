@@ -24,7 +24,7 @@ final class MissTable {
 
   private static final String ADD =
       """
-      INSERT INTO subscription_miss (subscription, flow_id, first_seq, last_seq, cause, at) VALUES (?, ?, ?, ?, ?, ?)
+      INSERT INTO subscription_miss (subscription, flow_id, first_seq, last_seq, cause, at, is_history) VALUES (?, ?, ?, ?, ?, ?, ?)
       ON CONFLICT (subscription, flow_id, last_seq) DO UPDATE SET first_seq = excluded.first_seq, cause = excluded.cause, at = excluded.at
       WHERE subscription_miss.first_seq > excluded.first_seq\
       """;
@@ -83,7 +83,8 @@ final class MissTable {
                       miss.firstSeq(),
                       miss.lastSeq(),
                       miss.cause().word(),
-                      now.toEpochMilli()))
+                      now.toEpochMilli(),
+                      miss.isHistory() ? 1 : 0))
               .toList());
     }
   }

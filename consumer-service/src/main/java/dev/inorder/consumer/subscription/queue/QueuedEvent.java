@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param previousSeq the event before it in its run, or else the flow's last handled event, or 0
  * @param attempts how many have failed
  * @param sourceName that of its upstream, if it has one
+ * @param isHistory false if a replay makes up for a miss or a skip; empty without a replay, or if
+ *     release 0.4 queued it
  */
 public record QueuedEvent(
     FlowId flow,
@@ -24,7 +26,8 @@ public record QueuedEvent(
     int attempts,
     EventContext context,
     Optional<String> sourceName,
-    Optional<Instant> replayedAt) {
+    Optional<Instant> replayedAt,
+    Optional<Boolean> isHistory) {
 
   /** Events up to this size are limited by their number alone. */
   public static final int SMALL_BYTES = 4_096;

@@ -50,7 +50,7 @@ public final class SqlQueuedEvents {
           """
           SELECT own.flow_id, own.seq, own.attempts, CASE WHEN octet_length(body) <= 4096 THEN body END, traceparent,
             (SELECT moved_to FROM effect WHERE position = own.position), handled, committed_at,
-            (SELECT name FROM source WHERE one = 1), replayed_at
+            (SELECT name FROM source WHERE one = 1), replayed_at, is_history
           FROM (%%s) AS head CROSS JOIN %1$s LIMIT (SELECT ?3)\
           """,
           """
@@ -102,7 +102,8 @@ public final class SqlQueuedEvents {
       Optional<String> state,
       long handledSeq,
       Optional<String> sourceName,
-      Optional<Instant> replayedAt) {
+      Optional<Instant> replayedAt,
+      Optional<Boolean> isHistory) {
 
     static Found read(Row row) {
       return new Found(
@@ -113,7 +114,8 @@ public final class SqlQueuedEvents {
           row.optionalText(6),
           row.integer(7),
           row.optionalText(9),
-          row.time(10));
+          row.time(10),
+          row.optionalText(11).map("1"::equals));
     }
   }
 
@@ -193,7 +195,8 @@ public final class SqlQueuedEvents {
         found.attempts,
         stored.context,
         found.sourceName,
-        found.replayedAt);
+        found.replayedAt,
+        found.isHistory);
   }
 
   /** For an effect without {@code moved_to}. */

@@ -59,11 +59,17 @@ record SqlReplayPage(Transaction tx, long id, Instant now) {
           + OF_FIRST_ROW
           + " AND ready = 0 AND retry_at IS NULL";
 
+  /** An event is history unless the subscription has missed its first delivery. */
   private static final Sql ADD =
       Sql.on(
-          "INSERT INTO subscription_event (subscription, flow_id, seq, position, ready, replayed_at) %1$s ON CONFLICT DO NOTHING",
-          "VALUES (?, ?, ?, ?, ?, ?)",
-          "SELECT * FROM unnest(?1::bigint[], ?2::text[], ?3::bigint[], ?4::bigint[], ?5::bigint[], ?6::bigint[])");
+          """
+          INSERT INTO subscription_event (subscription, flow_id, seq, position, ready, replayed_at, is_history)
+          SELECT *, coalesce((
+            SELECT is_history FROM subscription_miss WHERE subscription = own AND flow_id = flow AND last_seq = number
+          ), 1) FROM %1$s WHERE true ON CONFLICT DO NOTHING\
+          """,
+          "(SELECT ? AS own, ? AS flow, ? AS number, ?, ?, ?)",
+          "unnest(?1::bigint[], ?2::text[], ?3::bigint[], ?4::bigint[], ?5::bigint[], ?6::bigint[]) AS given (own, flow, number)");
 
   /** Workers ignore a predecessor at or below the cursor, so two of them could take one flow. */
   private static final String DROP_CURSORS =

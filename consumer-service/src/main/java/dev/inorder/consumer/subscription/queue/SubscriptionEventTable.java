@@ -224,7 +224,7 @@ final class SubscriptionEventTable {
           SELECT queued.ctid FROM head, LATERAL (
             SELECT ctid FROM subscription_event WHERE subscription = ?1 AND flow_id = head.flow_id AND seq >= head.seq ORDER BY seq LIMIT 100
           ) AS queued
-        )) AND %s RETURNING flow_id, seq\
+        )) AND %s RETURNING flow_id, seq, is_history\
         """
             .formatted(HEADS, IS_REMOVED);
 
@@ -242,7 +242,13 @@ final class SubscriptionEventTable {
       var removed =
           tx.list(
               DELETE,
-              row -> new Miss(Miss.Cause.KIND_ABSENT, row.text(1), row.integer(2), row.integer(2)),
+              row ->
+                  new Miss(
+                      Miss.Cause.KIND_ABSENT,
+                      row.text(1),
+                      row.integer(2),
+                      row.integer(2),
+                      row.flag(3)),
               id,
               kinds(subscription));
       tx.changeEach(

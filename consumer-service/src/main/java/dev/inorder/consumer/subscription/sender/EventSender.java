@@ -190,7 +190,12 @@ final class EventSender implements Sender {
     var doubt =
         new Doubt(
             started.run.queue(),
-            new Miss(Miss.Cause.STRAY_RESPONSE, event.flow().value(), event.seq(), event.seq()));
+            new Miss(
+                Miss.Cause.STRAY_RESPONSE,
+                event.flow().value(),
+                event.seq(),
+                event.seq(),
+                event.isHistory().orElse(false)));
     try {
       return senders.deliver(
           started.client, runner.subscription(), started.run, () -> doubts.add(doubt));

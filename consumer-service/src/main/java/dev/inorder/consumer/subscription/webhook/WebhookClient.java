@@ -157,7 +157,7 @@ final class WebhookClient implements AutoCloseable {
       // A name may be given to another producer later, so the ID is made from the producer's.
       var origin = quoted(source.map(SourceId::value).or(queued::sourceName));
       var replay = member("replayed_at", queued.replayedAt().map(Timestamp::of));
-      var hash = Digest.of(origin + event.body() + replay).value();
+      var identity = origin + event.body();
       var context = queued.context();
       var body =
           "{\"source\":"
@@ -173,8 +173,15 @@ final class WebhookClient implements AutoCloseable {
               + ",\"attempt\":"
               + (queued.attempts() + 1)
               + replay
+              + queued.isHistory().map(flag -> ",\"is_history\":" + flag).orElse("")
+              + member("original_id", queued.replayedAt().map(ignored -> idOf(identity)))
               + "}";
-      return new Message("msg_" + hash.substring(hash.length() - ID_DIGITS), body.getBytes(UTF_8));
+      return new Message(idOf(identity + replay), body.getBytes(UTF_8));
+    }
+
+    private static String idOf(String text) {
+      var hash = Digest.of(text).value();
+      return "msg_" + hash.substring(hash.length() - ID_DIGITS);
     }
 
     private static String quoted(Optional<String> text) {

@@ -57,6 +57,9 @@ class ReplayTest extends SubscriptionFixture {
         .filteredOn(each -> each.json().has("replayed_at"))
         .map(Receiver.Received::step)
         .containsExactly("A2", "A1", "A2");
+    var copies = receiver.received().stream().filter(each -> each.step().equals("A1")).toList();
+    assertThat(copies.getLast().json().path("original_id").asText())
+        .isEqualTo(copies.getFirst().header("webhook-id"));
   }
 
   @Test

@@ -71,6 +71,30 @@ class TakeContextTest extends TakeFixture {
   }
 
   @Test
+  void replayedEventIsHistoryUnlessItWasMissed() throws SQLException {
+    var take =
+        """
+        SELECT concat_ws(' ', flow_id || seq, CASE WHEN replayed_at > now() - interval '1 hour' THEN 'replayed' END, is_history)
+        FROM $.take('stock'), $.replay_of(flow_id, seq)\
+        """;
+    var second = addSecondSource();
+    var worker = worker();
+    applyTo(second, logged("A", 1));
+    awaitTaken(worker, take, List.of("A1 f"));
+    worker.commit();
+    subscribe("stock", "\"kinds\":[\"order.*\"]");
+    applyTo(second, logged("A", 2));
+    subscribe("stock", "");
+    awaitStatus("stock", "/missed", 1);
+
+    act("stock/replay", "");
+    awaitStatus("stock", "/to_replay", "");
+    applyTo(second, logged("A", 3));
+
+    awaitTaken(worker, take, List.of("A1 replayed t", "A2 replayed f", "A3 f"));
+  }
+
+  @Test
   void archivedEventsKeepTheirContext() throws SQLException {
     var amount = "{\"amount\":3}";
     applyWithContext(

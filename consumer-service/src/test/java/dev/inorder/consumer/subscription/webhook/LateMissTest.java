@@ -56,6 +56,29 @@ class LateMissTest extends SubscriptionFixture {
   }
 
   @Test
+  void missedHistoryIsStillHistoryWhenItIsReplayed() throws IOException {
+    apply(logged("A", 1), logged("A", 2));
+    try (var raw =
+        new RawReceiver(
+            ServerSocketFactory.getDefault(),
+            (number, socket) -> RawReceiver.write(socket, RawReceiver.OK))) {
+      subscribe("s", receiver.webhook("").replace(":" + receiver.port(), ":" + raw.port()));
+      act("s/replay", "");
+      awaitHandled("s");
+      RawReceiver.write(raw.connections.getFirst(), RawReceiver.ERROR);
+      awaitStatus("s", "/missed", 1);
+    }
+    subscribe("s", receiver.webhook(""));
+
+    act("s/replay", ",'missed':true");
+
+    awaitHandled("s");
+    assertThat(receiver.received())
+        .map(each -> each.json().path("is_history").asText())
+        .containsExactly("true");
+  }
+
+  @Test
   void vanishedSourceIsMissedUntilAcknowledgedWhetherRecreatedOrForgotten() throws IOException {
     var second = addSecondSource();
     subscribe("s", receiver.webhook(""));

@@ -27,9 +27,13 @@ import java.util.stream.Stream;
  * skipped, or be shown as waiting or missed. Each miss must follow from an operator's decision.
  */
 public final class Judge {
-  /** The attempt counts up, {@code resume} commits anew, and the predecessor has its own check. */
+  /**
+   * The attempt counts up, {@code resume} commits anew, and the predecessor has its own check.
+   * Release 0.4 sends neither {@code is_history} nor {@code original_id}.
+   */
   private static final Pattern CONTEXT =
-      Pattern.compile(",\"(committed_at\":\"[^\"]*\"|(attempt|previous_seq)\":\\d+)");
+      Pattern.compile(
+          ",\"(committed_at|attempt|previous_seq|is_history|original_id)\":(\"[^\"]*\"|\\w+)");
 
   private final Map<Key, Expected> expected = new LinkedHashMap<>();
   private final Decisions decisions;
@@ -124,6 +128,20 @@ public final class Judge {
     }
     faults.addAll(unaccounted(handled.values()));
     return faults;
+  }
+
+  /** Judges what the {@link RepeatRule} leaves of a log that {@link #ofReceiver} accepts. */
+  public List<String> ofReader(List<ReceiverLog.Entry> processed) {
+    List<Key> handled = new ArrayList<>();
+    for (var entry : processed) {
+      var key = new Key(entry.flow(), entry.seq());
+      if (isExpected(key, event -> entry.text().contains(event.body()))) {
+        handled.add(key);
+      }
+    }
+    return Stream.concat(disorder(handled).stream(), unaccounted(handled).stream())
+        .map("after the rule for repeats, "::concat)
+        .toList();
   }
 
   private boolean isExpected(Key key, Predicate<Event> matches) {

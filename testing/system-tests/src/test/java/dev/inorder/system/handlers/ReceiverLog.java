@@ -57,14 +57,15 @@ public final class ReceiverLog {
               Data.of(record.value()));
       var text =
           """
-          {"source":"%s","event":%s,"state":"%s","previous_seq":%d,"replayed_at":"%s"}\
+          {"source":"%s","event":%s,"state":"%s","previous_seq":%d,"replayed_at":"%s","is_history":"%s"}\
           """
               .formatted(
                   header(record, "ce_source").split("/", -1)[2],
                   event.body(),
                   header(record, "ce_state"),
                   Long.parseLong(header(record, "ce_previoussequence")),
-                  header(record, "ce_replayedat"));
+                  header(record, "ce_replayedat"),
+                  header(record, "ce_ishistory"));
       entries.add(new Entry(true, header(record, "id"), text, JSON.readTree(text)));
     }
     return entries;

@@ -6,6 +6,7 @@ import dev.inorder.system.handlers.Decisions;
 import dev.inorder.system.handlers.Decisions.Miss;
 import dev.inorder.system.handlers.HandledTable;
 import dev.inorder.system.handlers.Judge;
+import dev.inorder.system.handlers.RepeatRule;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.function.Predicate;
@@ -27,7 +28,11 @@ record Subscriber(Stage stage, Inbox inbox, String name, Predicate<Event> wants)
   List<String> faults() throws Exception {
     if (stage.logs.containsKey(name)) {
       var log = stage.received(name, inbox.source());
-      return judge().ofReceiver(log);
+      var judge = judge();
+      var faults = judge.ofReceiver(log);
+      return faults.isEmpty()
+          ? judge.ofReader(RepeatRule.processed(stage.server.url(), log))
+          : faults;
     }
     var rows = rows();
     return judge().ofTable(rows);

@@ -20,6 +20,7 @@ DECLARE
   attempt pg_catalog.text;
   commit_time pg_catalog.text;
   trace pg_catalog.text;
+  replay pg_catalog.text;
   stored pg_catalog.bytea;
   opening pg_catalog.bytea;
   closing pg_catalog.bytea;
@@ -30,8 +31,9 @@ DECLARE
   last_seqs bigint[];
   stopped pg_catalog.text;
   rounds integer;
-  -- See take_with_context.
+  -- See take_with_context and replay_of.
   contexts pg_catalog.text[];
+  replays pg_catalog.text[];
   setting pg_catalog.text;
   damage pg_catalog.text;
 BEGIN
@@ -54,10 +56,11 @@ BEGIN
 
   LOOP
     -- The nested loops stop at the limit, so no first row is locked without being taken, which would count as a rollback.
-    FOR source, flow_id, seq, is_first, is_plain, row_address, effect_position, attempt, kind, event_id, stored, commit_time, trace IN
+    FOR source, flow_id, seq, is_first, is_plain, row_address, effect_position, attempt, replay, kind, event_id, stored,
+      commit_time, trace IN
       SELECT (SELECT coalesce(name, source) FROM source AS origin WHERE one = 1), head.flow_id, queued.seq, queued.seq = head.seq,
         queued.ctid = head.address OR queued.seq > head.seq AND retry_at IS NULL AND attempts < 2,
-        queued.ctid, position, (attempts + 1)::text,
+        queued.ctid, position, (attempts + 1)::text, coalesce(is_history, 0)::text || replayed_at::text,
         (SELECT kind FROM effect WHERE position = queued.position AND event_id = live.event_id), live.*
       FROM (
         SELECT flow_id, seq, address FROM subscription_head AS head
@@ -66,7 +69,7 @@ BEGIN
         ) IS NOT TRUE)
         ORDER BY position FOR UPDATE OF head SKIP LOCKED
       ) AS head CROSS JOIN LATERAL (
-        SELECT ctid, seq, position, attempts, retry_at FROM subscription_event
+        SELECT ctid, seq, position, attempts, retry_at, replayed_at, is_history FROM subscription_event
         WHERE subscription = own AND flow_id = head.flow_id AND seq >= head.seq ORDER BY seq
       ) AS queued LEFT JOIN LATERAL (
         SELECT event_id, convert_to(body, 'UTF8'), committed_at::text, traceparent FROM inbox_log
@@ -118,6 +121,9 @@ BEGIN
       contexts := contexts || commit_time;
       contexts := contexts || trace;
       contexts := contexts || attempt;
+      IF replay IS NOT NULL THEN
+        replays := replays || (chr(10) || seq || ' ' || flow_id || chr(9) || replay);
+      END IF;
       RETURN NEXT;
     END LOOP;
 
@@ -145,7 +151,8 @@ BEGIN
   END LOOP;
 
   IF contexts IS NOT NULL THEN
-    setting := set_config('inorder.context', contexts::text, true);
+    setting := set_config('inorder.context', contexts::text, true)
+      || set_config('inorder.replays', coalesce(array_to_string(replays, ''), ''), true);
   ELSIF damage IS NOT NULL THEN
     RAISE USING MESSAGE = damage, ERRCODE = 'data_corrupted';
   END IF;

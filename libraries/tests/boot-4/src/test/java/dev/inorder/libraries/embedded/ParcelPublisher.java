@@ -36,6 +36,10 @@ class ParcelPublisher {
             "ce_sequence", String.format(Locale.ROOT, "%016d", event.seq()),
             "ce_time", Objects.requireNonNullElse(event.committedAt(), Instant.EPOCH).toString());
     headers.forEach((name, value) -> record.headers().add(name, value.getBytes(UTF_8)));
+    if (event.replayedAt() != null) {
+      record.headers().add("ce_replayedat", event.replayedAt().toString().getBytes(UTF_8));
+      record.headers().add("ce_ishistory", String.valueOf(event.isHistory()).getBytes(UTF_8));
+    }
     kafka.send(record).get(10, TimeUnit.SECONDS);
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.kafka.KafkaBroker;
 import dev.inorder.fixtures.kafka.ScratchTopic;
+import dev.inorder.spring.embedded.EmbeddedNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,10 +50,11 @@ class SpringKafkaIT extends Applications {
   }
 
   @Test
-  void eventIsHandledOnlyOnceTheBrokerHasConfirmedIt() throws IOException {
+  void eventIsHandledOnlyOnceTheBrokerHasConfirmedItAndItsReplayIsMarked() throws IOException {
     var topic = new ScratchTopic(BROKER, "parcels").create();
     topic.limit(70);
-    Parcels.append(startWith(ParcelPublisher.class), "parcel:1", "sent", "delivered");
+    var context = startWith(ParcelPublisher.class);
+    Parcels.append(context, "parcel:1", "sent", "delivered");
 
     eventually(() ->
         assertThat(database.rows("SELECT error FROM inbox_shop.subscription_event").toString())
@@ -69,6 +71,17 @@ class SpringKafkaIT extends Applications {
                     + " "
                     + each.value())
             .containsExactly("parcel:1 1 {}", "parcel:1 2 {}"));
+
+    var subscription = context.getBean(EmbeddedNode.class).consumerUrl() + "/subscriptions/kafka";
+    eventually(() -> assertThat(send(subscription, "")).contains("\"lag\":0"));
+    send(subscription + "/replay", "{'actor':'test','reason':'test'}");
+
+    eventually(() ->
+        assertThat(topic.records())
+            .extracting(each ->
+                ScratchTopic.header(each, "ce_replayedat").replaceAll(".+Z", "replayed ")
+                    + ScratchTopic.header(each, "ce_ishistory"))
+            .containsExactly("", "", "replayed true", "replayed true"));
   }
 
   @Test

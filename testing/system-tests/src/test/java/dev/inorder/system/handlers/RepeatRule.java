@@ -1,0 +1,42 @@
+package dev.inorder.system.handlers;
+
+import dev.inorder.system.StackTest;
+import dev.inorder.system.handlers.ReceiverLog.Entry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+
+/** Runs the SQL of repeats.md, as a reader would for each message. */
+public final class RepeatRule {
+  private static final String NEW =
+      """
+      SELECT number FROM unnest(?::text[]) WITH ORDINALITY AS message (text, number), CAST(text AS json) AS body
+      WHERE is_new(body ->> 'source', body #>> '{event,flow_id}', body #>> '{event,seq}', body #>> '{event,event_id}',
+        body #>> '{event,kind}', body #>> '{event,payload}', body ->> 'replayed_at', body ->> 'is_history')\
+      """;
+
+  private RepeatRule() {}
+
+  /** The messages that a new reader processes. It leaves nothing in the PostgreSQL database. */
+  public static List<Entry> processed(String url, List<Entry> log)
+      throws IOException, SQLException {
+    var manual = Files.readString(StackTest.HOME.resolve("docs/develop/repeats.md"));
+    var received = log.stream().filter(Entry::isAcknowledgement).toList();
+    try (var connection = DriverManager.getConnection(url);
+        var statement = connection.createStatement()) {
+      connection.setAutoCommit(false);
+      // The table is not analysed while it grows within this transaction.
+      statement.execute("CREATE SCHEMA reader; SET search_path = reader; SET enable_seqscan = off");
+      statement.execute(manual.split("```(sql)?", -1)[1]);
+      // PostgreSQL's JSON operators reject an escaped NUL.
+      var texts = received.stream().map(entry -> entry.text().replace("u0000", "u2400")).toArray();
+      return Jdbc.read(
+          connection,
+          NEW,
+          row -> received.get(row.getInt(1) - 1),
+          connection.createArrayOf("text", texts));
+    }
+  }
+}
