@@ -5,6 +5,7 @@ import { codeOf, ENDED } from './errors.js';
 import { isPostgresJs3 } from './postgres3.js';
 import { handling } from './tracing.js';
 import { reportedLate, watches } from './unawaited.js';
+import { wrap } from './wrap.js';
 
 type Work = (db: any) => Promise<void>;
 
@@ -14,7 +15,7 @@ interface KnownOrm {
   transaction(root: any, work: Work): Promise<unknown>;
   query(db: any, sql: string, values: string[]): Promise<any>;
   reset?(root: any, db?: any): unknown;
-  /** Returns an object, and those of its methods in which the root's lazy queries begin. */
+  /** Returns an object, and those of its methods in which the root's lazy queries and transactions begin. */
   builders?(root: any): [object, ...string[]];
 }
 
@@ -26,7 +27,7 @@ const prisma: KnownOrm = {
   // By default, Prisma would fail every handler that takes 5 seconds.
   transaction: (root, work) => root.$transaction(work, { maxWait: 60_000, timeout: 2 ** 31 - 1 }),
   query: (db, sql, values) => db.$queryRawUnsafe(sql, ...values),
-  builders: root => [root._originalClient ?? root, '_createPrismaPromise'],
+  builders: root => [root._originalClient ?? root, '_createPrismaPromise', '$executeRaw', '$executeRawUnsafe', '$transaction'],
 };
 
 const drizzle: KnownOrm = {
@@ -42,7 +43,7 @@ const drizzle: KnownOrm = {
   },
   query: (db, sql, params) => db.execute({ getSQL: () => ({ toQuery: () => ({ sql, params }) }) }),
   reset: (root, db) => root.$client?.begin && postgres.reset?.(root.$client, db?.session.client),
-  builders: root => [root, 'insert', 'update', 'delete', 'execute'],
+  builders: root => [root, 'insert', 'update', 'delete', 'execute', 'with', 'transaction'],
 };
 
 const kysely: KnownOrm = {
@@ -51,14 +52,17 @@ const kysely: KnownOrm = {
   query: (db, sql, parameters) => db.withoutPlugins().executeQuery({
     sql, parameters, query: { kind: 'RawNode', sqlFragments: [sql], parameters: [] }, queryId: { queryId: 'inorder' },
   }),
-  builders: root => [root, 'insertInto', 'updateTable', 'deleteFrom', 'mergeInto'],
+  builders: root => [
+    root, 'insertInto', 'updateTable', 'deleteFrom', 'mergeInto', 'with', 'withRecursive', 'withSchema', 'withPlugin', 'withTables',
+    'transaction', 'setIsolationLevel', 'setAccessMode', 'execute',
+  ],
 };
 
 const knex: KnownOrm = {
   methods: ['raw', 'queryBuilder'],
   transaction: (root, work) => root.transaction(work),
   query: (db, sql, values) => db.raw(sql.replace(/\$(\d+)/g, ':p$1'), Object.fromEntries(values.map((value, at) => [`p${at + 1}`, value]))),
-  builders: root => [root.client, 'queryBuilder', 'raw'],
+  builders: root => [root.client, 'queryBuilder', 'raw', 'transaction'],
 };
 
 const postgres: KnownOrm = {
@@ -67,11 +71,18 @@ const postgres: KnownOrm = {
   query: (db, sql, values) => db.unsafe(sql, values).execute(),
   // Closing is graceful, and the next query connects again. Version 3 would never again use the connections that were not open.
   reset: (root, db) => isPostgresJs3(root) || Promise.all([db?.cancel?.(), root.close()]),
+  // The root object itself is the template tag, which cannot be wrapped.
+  builders: root => [root, 'unsafe', 'begin'],
 };
 
 const pgOrTypeOrm: KnownOrm = {
   methods: ['query'],
-  transaction: (root, work) => root.transaction(work),
+  transaction: (root, work) => root.transaction((manager: any) => {
+    // A query runner gets no view, because subscribers compare it with that of their events.
+    wrap(manager.queryRunner, 'query', query => reportingLate(manager.queryRunner, query));
+    wrap(manager.dataSource ?? manager.connection, 'query', (query, _, __, runner) => reportingLate(runner, query));
+    return work(manager);
+  }),
   query: (db, sql, values) => db.query(sql, values),
   builders: root => [root, 'createQueryBuilder'],
 };
@@ -96,6 +107,12 @@ export function adapterOf(root: any) {
       return result?.rows ?? result;
     },
   };
+}
+
+/** TypeORM refuses a query on a released query runner by itself, with an error that the caller may catch. */
+function reportingLate(runner: any, query: () => unknown): unknown {
+  if (runner?.isReleased && watches.has(runner)) reportedLate(runner, new Error(ENDED));
+  return query();
 }
 
 /** Returns the error for a query after the end, and reports it if the query is a handler's. */

@@ -3,7 +3,7 @@ import { Adapter, select, type Orm } from './adapters.js';
 import { block, literal } from './blocks.js';
 import { currentActivity } from './drivers.js';
 import { codeOf, ENDED, isRefusedCommit, RULE } from './errors.js';
-import { followRoot, runningEveryWrite } from './lazy.js';
+import { followRoot, outsideHandler, runningEveryWrite } from './lazy.js';
 import { adapterOf } from './orms.js';
 import { handling } from './tracing.js';
 import { appended, assertFinished, logLate, reportedLate, watches, type Watch } from './unawaited.js';
@@ -36,7 +36,7 @@ export function guarded<Db>(root: Pool | Orm): Adapter<Db> {
     async transaction(work) {
       if ('totalCount' in root) return transaction(root, db => work(db as Db));
       let isClosed = false;
-      await orm.transaction(async db => {
+      await outsideHandler(() => orm.transaction(async db => {
         const run = (sql: string): Promise<unknown> => select(adapter.join(db), sql).catch(explain);
         await run(GUARD);
         const watch: Watch = { activity: currentActivity(), flush: () => run(FLUSH) };
@@ -48,7 +48,7 @@ export function guarded<Db>(root: Pool | Orm): Adapter<Db> {
         await run(CLOSE);
         if (watch.wasLate) throw new Error(ENDED);
         isClosed = true;
-      });
+      }));
       // Knex resolves after trx.rollback().
       if (!isClosed) throw new Error(ENDED);
     },

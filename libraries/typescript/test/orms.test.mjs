@@ -142,12 +142,15 @@ for (const name of Object.keys(ORMS)) {
 
     test('a handler whose session is terminated is retried', async t => {
       const { row, rows, add, start } = setUp(t);
+      // postgres.js 3 also gives the error to the next query on that connection, which must not be another test's.
+      const orm = await open(name, DATABASE_URL);
       await add();
       let attempts = 0;
       start(orm.orm, async (event, tx) => {
         if (++attempts === 1) await orm.raw(tx, 'SELECT pg_terminate_backend(pg_backend_pid())').then(ignore, ignore);
         await orm.insert(tx, row(`attempt ${attempts}`));
       });
+      t.after(() => orm.close());
       await eventually(async () => (await rows()).length);
       assert.deepEqual(await rows(), ['attempt 2']);
     });
@@ -256,8 +259,9 @@ describe('a write that a handler builds', { concurrency: true }, () => {
     for (const [place, within] of Object.entries({
       'on its transaction': (orm, tx, work) => work(tx),
       'in a nested transaction': (orm, tx, work) => orm.nested(tx, async nested => work(nested)),
-      // The root object of postgres.js is a function, which cannot be wrapped, and Prisma does not name its raw SQL.
-      ...!(name === 'postgres.js' || (name === 'prisma' && forgotten !== forget)) && { 'on the root object': (orm, tx, work) => work(orm.root) },
+      'in a transaction of the root object': (orm, tx, work) => orm.transaction(async own => work(own)),
+      // The root object of postgres.js is the template tag, which cannot be wrapped.
+      ...!(name === 'postgres.js' && forgotten === forget) && { 'on the root object': (orm, tx, work) => work(orm.root) },
     })) {
       test(`${place} fails the event unless it runs, alone or in another query: ${name}`, async t => {
         const { row, rows, add, start, status, logged } = setUp(t);

@@ -170,6 +170,45 @@ for (const name of Object.keys(ORMS)) {
       });
     }
 
+    if (name !== 'pg' && name !== 'sequelize') {
+      test("a handler's transaction on the root object may outlast it, and refuses an append after its own end", async t => {
+        const orm = await opened(t, name);
+        const outcome = await afterHandler(t, orm, async (_, { flow, row }) => {
+          const [begun, fetched] = [gate(), gate()];
+          let kept;
+          const committed = orm.transaction(async tx => {
+            const write = orm.insert(kept = tx, row('a'));
+            // Kysely and TypeORM have begun it already.
+            if (write.constructor === Promise) await write;
+            begun.open();
+            await fetched;
+            await write;
+            return append(tx, flow, 'job.a');
+          }).then(seq => seq);
+          await begun;
+          return async () => {
+            fetched.open();
+            assert.equal(await committed, 1);
+            // These take both connections that the pool has opened.
+            await orm.transaction(() => orm.transaction(() => assert.rejects(append(kept, flow, 'job.a'), /await append/)));
+          };
+        });
+        assert.deepEqual(outcome, { isStopped: false, rows: ['a'], seqs: [1] });
+      });
+
+      test("a handler's transaction on the root object does not commit without an append that was not awaited", async t => {
+        let [appended, hasCommitted] = [];
+        const { rows, seqs } = await afterHandler(t, orm, async (_, { flow, row }) => {
+          hasCommitted = await orm.transaction(async tx => {
+            await orm.insert(tx, row('a'));
+            appended = append(tx, flow, 'job.a').catch(ignore);
+          }).then(() => true, () => false);
+          await appended;
+        });
+        assert.deepEqual([rows, seqs], hasCommitted ? [['a'], [1]] : [[], []]);
+      });
+    }
+
     test('a logger may serialise the transaction after its handler', async t => {
       const { isStopped } = await afterHandler(t, orm, async tx => () =>
         Promise.allSettled([inspect, JSON.stringify, value => 'tx: ' + value].map(async format => format(tx))));
@@ -355,6 +394,9 @@ for (const [name, title, derive, use] of [
   ['drizzle', 'a relational query', tx => tx.query.handled, handled => handled.findFirst()],
   ['drizzle-postgres.js', 'a relational query', tx => tx.query.handled, handled => handled.findFirst()],
   ['kysely', 'withSchema', trx => trx.withSchema('app'), trx => trx.selectFrom('handled').selectAll().limit(1).execute()],
+  ['typeorm', 'the query runner', manager => manager.queryRunner, runner => runner.query('SELECT 1')],
+  ['typeorm', "the query runner's manager", manager => manager.queryRunner.manager, manager => manager.query('SELECT 1')],
+  ['typeorm', "a repository's manager", manager => manager.getRepository('handled').manager, manager => manager.save('handled', { seq: 0 })],
   ['typeorm', 'an extended repository', manager => manager.getRepository('handled').extend({}), repository => repository.count()],
 ]) {
   test(`a late query through ${title} stops its handler: ${name}`, async t => {
@@ -391,6 +433,87 @@ test('a write with a WITH clause that never runs fails the event', async t => {
   await assert.rejects(afterHandler(t, kysely, async (trx, { row }) =>
     void trx.with('one', db => db.selectFrom('handled').selectAll()).insertInto('handled').values(row('a'))), /never ran/);
   await assert.rejects(afterHandler(t, drizzle, async (tx, { row }) => void drizzle.insert(tx.with(), row('a'))), /never ran/);
+});
+
+test("a handler's query runner is the one that TypeORM's subscribers get", async t => {
+  const [orm, runners] = [await opened(t, 'typeorm'), new Set()];
+  orm.root.subscribers.push({ afterInsert: ({ queryRunner }) => void runners.add(queryRunner) });
+  const { isStopped } = await afterHandler(t, orm, async (manager, { row }) => {
+    runners.add(manager.queryRunner);
+    await orm.insert(manager, row('a'));
+    return () => orm.root.query('SELECT 1');
+  });
+  assert.deepEqual([runners.size, isStopped], [1, false]);
+});
+
+for (const method of ['transaction', 'savepoint']) {
+  test(`Knex's nested ${method} without a callback commits, and is checked like one with a callback`, async t => {
+    const orm = await opened(t, 'knex');
+    const outcome = await afterHandler(t, orm, async (trx, { row }) => {
+      const nested = await trx[method]();
+      await orm.insert(nested, row('a'));
+      await nested.commit();
+      return () => assert.rejects(async () => orm.insert(nested, row('late')));
+    });
+    assert.deepEqual(outcome, { isStopped: true, rows: ['a'], seqs: [] });
+    await assert.rejects(afterHandler(t, orm, async (trx, { row }) => {
+      const nested = await trx[method]();
+      orm.insert(nested, row('a'));
+      await nested.commit();
+    }), /never ran/);
+  });
+}
+
+for (const [name, title, build] of [
+  ['kysely', 'withSchema', ({ root }, row) => root.withSchema('app').insertInto('handled').values(row)],
+  ['kysely', 'with', ({ root }, row) =>
+    root.withSchema('app').with('one', db => db.selectNoFrom(eb => eb.lit(1).as('n'))).insertInto('handled').values(row)],
+  ['drizzle', 'with', ({ root, insert }, row) => insert(root.with(), row)],
+  ['prisma', '$executeRaw', ({ root }, { flowId }) => root.$executeRaw`INSERT INTO handled (flow_id, body) VALUES (${flowId}, 'a')`],
+  ['postgres.js-3', 'unsafe', ({ root }, { flowId }) => root.unsafe("INSERT INTO handled (flow_id, body) VALUES ($1, 'a')", [flowId])],
+]) {
+  test(`a write through ${title} on the root object fails the event unless it runs: ${name}`, async t => {
+    const orm = await opened(t, name);
+    await assert.rejects(afterHandler(t, orm, async (tx, { row }) => void build(orm, row('a'))), /never ran/);
+    const { rows } = await afterHandler(t, orm, async (tx, { row }) => {
+      const query = build(orm, row('a'));
+      await (query.execute?.() ?? query);
+    });
+    assert.deepEqual(rows, ['a']);
+  });
+}
+
+test("a write that never runs in Kysely's transaction with an isolation level fails the event", async t => {
+  const orm = await opened(t, 'kysely');
+  await assert.rejects(afterHandler(t, orm, (_, { row }) => orm.root.transaction().setIsolationLevel('serializable')
+    .execute(async trx => void trx.insertInto('handled').values(row('a')))), /never ran/);
+});
+
+for (const [name, title, write] of [
+  ['prisma', 'an array', ({ root }, row) => root.$transaction([root.$executeRaw`SELECT 1`, root.handled.create({ data: row })])],
+  ['postgres.js', 'an array', ({ root, insert }, row) => root.begin('read write', sql => [insert(sql, row)])],
+  ['postgres.js-3', 'an array', ({ root, insert }, row) => root.begin('read write', sql => [insert(sql, row)])],
+  ['knex', 'a manual commit', ({ root, insert }, row) => root.transaction(trx => void insert(trx, row).then(trx.commit, trx.rollback))],
+  ['knex', 'no callback', ({ root, insert }, row) => root.transaction().then(trx => insert(root, row).transacting(trx).then(trx.commit))],
+]) {
+  test(`a handler may use a transaction of the root object with ${title}: ${name}`, async t => {
+    const orm = await opened(t, name);
+    const outcome = await afterHandler(t, orm, async (tx, { row }) => void await write(orm, row('a')));
+    assert.deepEqual(outcome, { isStopped: false, rows: ['a'], seqs: [] });
+  });
+}
+
+test('a webhook that a handler passes on keeps its own checks', async t => {
+  const orm = await opened(t, 'postgres.js-3');
+  let outcome;
+  await afterHandler(t, orm, async () => {
+    outcome = await afterHandler(t, orm, async (sql, { row }) => {
+      let kept;
+      await sql.savepoint(async nested => void (kept = nested));
+      return () => assert.rejects(async () => orm.insert(kept, row('late')));
+    });
+  });
+  assert.deepEqual(outcome, { isStopped: true, rows: [], seqs: [] });
 });
 
 test("a write with Prisma's fluent API counts as run, also on the root object", async t => {
