@@ -301,6 +301,50 @@ def test_late_use_of_db_on_another_thread_stops_the_handler_of_the_command(name,
     assert failed.result() and len(handled) == 1
 
 
+@pytest.fixture
+def shared():
+    """Django's connection of this thread, which other threads may use too."""
+    db = connections["default"]
+    db.inc_thread_sharing()
+    yield db
+    db.dec_thread_sharing()
+
+
+@pytest.mark.parametrize("has_cursor", [False, True])
+def test_late_write_on_a_shared_connection_stops_the_handler(name, rows, shared, has_cursor):
+    webhooks, handled = inorder.django.Webhooks(name, secrets=SECRET), threading.Event()
+
+    @webhooks.on("job.*")
+    def handle(event, db):
+        cursor, sql = db.cursor(), f"INSERT INTO {name} VALUES (1)"
+        threads.submit(handled.wait).add_done_callback(lambda _: (cursor if has_cursor else db.cursor()).execute(sql))
+
+    with ThreadPoolExecutor() as threads:
+        try:
+            webhooks.receive(*signed(1))
+        finally:
+            handled.set()
+    assert rows() == [] and "seq 1 of flow 'A'" in str(webhooks.outage)
+
+
+def test_handler_hook_and_application_may_share_the_connection_with_threads(name, rows, shared):
+    webhooks = inorder.django.Webhooks(name, secrets=SECRET)
+
+    def write(value):
+        threads.submit(lambda: shared.cursor().execute(f"INSERT INTO {name} VALUES ({value})")).result()
+
+    @webhooks.on("job.*")
+    def handle(event):
+        write(1)
+        transaction.on_commit(lambda: write(2))
+
+    with ThreadPoolExecutor(1) as threads:
+        for seq in (1, 2):
+            webhooks.receive(*signed(seq))
+            write(3)
+    assert (rows(), webhooks.outage) == ([1, 1, 2, 2, 3, 3], None)
+
+
 @pytest.mark.parametrize("using", ["default", "pooled"])
 def test_hook_and_thread_may_write_after_the_handler(name, append, objects, rows, eventually, using):
     worker = inorder.django.Worker(name, using=using)

@@ -4,13 +4,14 @@ import re
 import sys
 import threading
 from contextlib import suppress
-from functools import cache
+from functools import cache, lru_cache
 from itertools import product
 from typing import Any
 from weakref import WeakKeyDictionary
 
 from ._calls import warn_once, writing_call
-from ._hooks import precede
+from ._detached import observe_detached_objects
+from ._hooks import follow, precede
 from ._late import note_loan, note_use, sync_db
 
 WRITE = re.compile(
@@ -32,19 +33,23 @@ def observe_frameworks() -> None:
         _listen_to_sqlalchemy()
     if sys.modules.get("sqlalchemy.orm"):
         _listen_to_sessions()
+        observe_detached_objects()
     if sys.modules.get("django.db"):
         _observe_django()
     if sys.modules.get("psycopg"):
         _observe_psycopg()
     if sys.modules.get("psycopg_pool"):
         _observe_psycopg_pools()
+    if sys.modules.get("psycopg2.extras"):
+        _observe_psycopg2_extras()
+    if sys.modules.get("psycopg2.pool"):
+        _observe_psycopg2_pools()
     if sys.modules.get("asyncpg"):
         _observe_asyncpg()
 
 
 @cache
 def _observe_psycopg() -> None:
-    """The classes of psycopg2 are written in C, and cannot be observed."""
     from psycopg import AsyncConnection, AsyncCursor, Connection, Cursor
 
     for owner, name in product((Cursor, AsyncCursor), ("execute", "executemany", "copy", "stream")):
@@ -72,6 +77,42 @@ def psycopg_text(cursor: Any, sql: Any) -> str:
     with suppress(Exception):  # psycopg reports a statement that it cannot compose.
         sql = sql.as_bytes(cursor) if hasattr(sql, "as_bytes") else sql
     return sql.decode("latin-1") if isinstance(sql, bytes) else str(sql)
+
+
+def observe_psycopg2(db: Any) -> None:
+    """The classes of psycopg2 are written in C, so a handler's connection gets a subclass of its cursor class."""
+    from psycopg2.extensions import connection, cursor
+
+    # A connection class such as DictConnection chooses its cursor class only if the connection has none.
+    base = db.cursor_factory or (db.__class__.cursor is connection.cursor and cursor)
+    if isinstance(base, type) and not hasattr(base, "_inorder_is_observed"):
+        db.cursor_factory = _observed_subclass(base)
+
+
+@lru_cache(maxsize=100)  # Instrumentation makes a class for each connection.
+def _observed_subclass(base: type) -> Any:
+    return _observe_cursors(type(base.__name__, (base,), {}))
+
+
+def _observe_cursors(owner: Any) -> Any:
+    owner._inorder_is_observed = True
+    for name in ("execute", "executemany", "callproc", "copy_from", "copy_expert"):
+        precede(owner, name, lambda cursor, *_: note_use(cursor.connection))
+    return owner
+
+
+@cache
+def _observe_psycopg2_extras() -> None:
+    """An application may pass these to `cursor`, in place of the connection's class."""
+    for name in ("DictCursor", "RealDictCursor", "NamedTupleCursor"):
+        _observe_cursors(getattr(sys.modules["psycopg2.extras"], name))
+
+
+@cache
+def _observe_psycopg2_pools() -> None:
+    pools = sys.modules["psycopg2.pool"]
+    for pool in (pools.SimpleConnectionPool, pools.ThreadedConnectionPool):
+        follow(pool, "getconn", note_loan)
 
 
 @cache
@@ -110,11 +151,17 @@ def _observe_django() -> None:
 
 def note_django_use(db: Any) -> None:
     """On its own thread, Django's connection also serves on_commit hooks and later requests."""
-    if getattr(db, "_thread_ident", None) not in (None, threading.get_ident()) and not db.allow_thread_sharing:
-        note_use(db, is_private=True)
+    if _is_of_other_thread(db):
+        note_use(db, is_private=not db.allow_thread_sharing)  # A shared one also serves the application's threads.
+
+
+def _is_of_other_thread(db: Any) -> bool:
+    return getattr(db, "_thread_ident", None) not in (None, threading.get_ident())
 
 
 def _before_django_statement(cursor: Any, sql: object, *_: object) -> None:
+    if _is_of_other_thread(cursor.db):
+        note_use(cursor.db)  # Django lets any thread use a cursor that exists already.
     if writing_call() and isinstance(sql, str) and WRITE.match(sql):
         _note_django_write(cursor.db)
 

@@ -16,11 +16,11 @@ from typing import Any, TypeVar, get_args, get_origin, get_type_hints
 from opentelemetry import trace
 from pydantic import TypeAdapter
 
-from ._adapters import Django
+from ._adapters import Django, Psycopg2
 from ._calls import W3C, Call, running, warn_once
 from ._driver import Driver
 from ._events import Event, parsed_payload
-from ._frameworks import observe_frameworks
+from ._frameworks import observe_frameworks, observe_psycopg2
 from ._late import lent_to
 from ._pools import protect_pools
 from ._tasks import observe_coroutines, on_own_loop, on_shared_loop
@@ -145,6 +145,8 @@ class Handlers:
             must_await_all=not thread or isinstance(driver, Django),  # Django's ORM writes without `db`.
         )
         observe_frameworks()
+        if isinstance(driver, Psycopg2):
+            observe_psycopg2(db)
         observe_coroutines()
         observe_threads()
         if thread:

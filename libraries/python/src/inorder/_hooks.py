@@ -24,6 +24,18 @@ def precede(owner: Any, name: str, check: Callable[..., Any]) -> None:
     setattr(owner, name, wraps(method)(checked_async if inspect.iscoroutinefunction(method) else checked))
 
 
+def follow(owner: Any, name: str, note: Callable[[Any], None]) -> None:
+    """Makes a blocking method pass its result to `note`."""
+    method = getattr(owner, name)
+
+    @wraps(method)
+    def noted(*arguments: Any, **options: Any) -> Any:
+        note(result := method(*arguments, **options))
+        return result
+
+    setattr(owner, name, noted)
+
+
 def precede_exit(owner: Any, check: Callable[..., Any]) -> None:
     """Does the same for `__aexit__`. A block that is already open holds that function, so its code is replaced."""
     method = owner.__aexit__

@@ -66,6 +66,10 @@ def borrowed(db: Any, *, is_private: bool) -> Iterator[None]:
         loan.is_held = False  # The rest of the application's `connect` may use it in any task.
 
 
+def has_served_handler(db: Any) -> bool:
+    return _key(db) in _loans
+
+
 def note_closed(db: Any) -> None:
     """Call it when `connect` has closed the connection, so that no one can borrow it again."""
     loan = _loan(db)
