@@ -40,11 +40,12 @@ test('a handler can tell a replayed event from a new one', async t => {
   const seen = [];
   worker.on(`job.${name}.*`, async event => seen.push(event));
   await add('a', {});
-  await runUntil(() => seen.length === 1);
+  const running = runUntil(() => seen.length === 3);
+  await eventually(async () => seen.length === 1 && JSON.parse(await consumer('GET', `/subscriptions/${name}`)).lag === 0);
 
   await consumer('POST', `/subscriptions/${name}/replay`, { actor: 'test', reason: 'test' });
   await add('a', {});
-  await runUntil(() => seen.length === 3);
+  await running;
 
   assert.deepEqual(seen.map(event => [event.seq, event.isHistory, event.replayedAt !== null]), [[1, false, false], [1, true, true], [2, false, false]]);
   assert.ok(seen[1].replayedAt >= seen[0].committedAt);
