@@ -77,6 +77,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <javalin.version>7.2.3</javalin.version>
     <jmh.version>1.37</jmh.version>
+    <jose4j.version>0.9.6</jose4j.version>
     <jqwik.version>1.9.3</jqwik.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -261,6 +262,11 @@
         <groupId>org.jetbrains.kotlin</groupId>
         <artifactId>kotlin-stdlib</artifactId>
         <version>${kotlin.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bitbucket.b_c</groupId>
+        <artifactId>jose4j</artifactId>
+        <version>${jose4j.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.kafka</groupId>
