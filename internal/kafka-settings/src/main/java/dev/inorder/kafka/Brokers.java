@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.security.auth.login.LoginException;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -23,16 +24,17 @@ public record Brokers(String servers, Map<String, String> client) {
   public static final int LONGEST_WAIT_MS = 4_000;
 
   private static final Pattern SECRET =
-      Pattern.compile("(?i)password|secret|jaas|\\.key=|://[^,]*[@?]");
+      Pattern.compile("(?i)password|passphrase|secret|jaas|\\.key=|://[^,]*[@?]");
+
+  /** The value of such an option in a JAAS line. */
+  private static final Pattern SECRET_OPTION =
+      Pattern.compile("(?i)(?:password|secret|token|key)\\w*\\s*=\\s*[\"']([^\"']+)");
 
   /** What to do about errors that name no setting, by a part of their text. */
   private static final Map<String, String> REMEDIES =
       Map.of(
           "RecordTooLarge", "check max.request.size, and max.message.bytes of topic %s",
           "ClusterAuthorization", "allow the login to write to topic %s",
-          "'KafkaClient' entry", "set sasl.jaas.config",
-          "No serviceName", "set sasl.mechanism",
-          "Invalid keystore format", "for a PEM file, set ssl.truststore.type=PEM",
           "CertPathBuilder", "check ssl.truststore.location");
 
   /** The settings of a Kafka producer. */
@@ -67,8 +69,7 @@ public record Brokers(String servers, Map<String, String> client) {
       return "topic %s does not exist at %s and auto-creation is off; create it"
           .formatted(topic, servers);
     }
-    var root = causes(failure).reduce((ignored, cause) -> cause).orElse(failure);
-    var cause = redact(root.getClass().getSimpleName() + ": " + root.getMessage());
+    var cause = redact(rootCause(failure));
     var remedy =
         REMEDIES.entrySet().stream().filter(each -> cause.contains(each.getKey())).findAny();
     return "Kafka at %s: %s%s"
@@ -76,6 +77,17 @@ public record Brokers(String servers, Map<String, String> client) {
             servers,
             cause,
             remedy.map(each -> " (" + each.getValue().formatted(topic) + ")").orElse(""));
+  }
+
+  private static String rootCause(Throwable failure) {
+    var root = causes(failure).reduce((ignored, cause) -> cause).orElse(failure);
+    var text = root.getClass().getSimpleName() + ": " + root.getMessage();
+    if (!isCausedBy(failure, LoginException.class)) {
+      return text;
+    }
+    // JAAS puts a whole stack trace into its message, with the root cause last.
+    var last = text.replaceFirst("(?s).*\nCaused by: ", "").split("\\R\t", 2)[0];
+    return "the login failed before it reached a broker, as at a token endpoint: " + last;
   }
 
   public static boolean isCausedBy(Throwable failure, Class<? extends Exception> kind) {
@@ -94,6 +106,10 @@ public record Brokers(String servers, Map<String, String> client) {
           && SECRET.matcher(setting.getKey() + "=" + setting.getValue()).find()) {
         text = text.replace(setting.getValue(), "[hidden]");
       }
+    }
+    var options = SECRET_OPTION.matcher(client.getOrDefault("sasl.jaas.config", ""));
+    while (options.find()) {
+      text = text.replace(options.group(1), "[hidden]");
     }
     return text.replaceAll("\\p{Cc}", "?");
   }

@@ -1,14 +1,15 @@
 package dev.inorder.kafka;
 
+import static dev.inorder.kafka.SecurityCheck.PROTOCOL;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.inorder.kit.service.Settings;
-import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.text.Redaction;
 import dev.inorder.kit.text.TextFile;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,18 +17,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.config.SaslConfigs;
-import org.apache.kafka.common.security.JaasContext;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
 
 /**
- * Reads and checks a file of client settings.
+ * Reads a file of client settings, and checks it without contacting a broker.
  *
  * @param variable names the file, if there is one
  * @param service what errors call the service
@@ -36,111 +37,235 @@ public record KafkaProperties(Settings settings, String variable, String service
   /** Stands for the value of a fixed setting that must not be given at all. */
   public static final String UNSET = "(unset)";
 
-  private static final String PROTOCOL = "security.protocol";
-  private static final Logger LOG = LoggerFactory.getLogger("inorder");
+  /** Stands for the value of a fixed setting that is left out with a warning. */
+  public static final String IGNORED = "(ignored)";
+
+  public static final String UTF_8 = "UTF-8";
+
+  /** Settings that no service may take from a file. The serialiser's are in no list of Kafka's. */
+  private static final Map<String, String> FIXED =
+      Map.ofEntries(
+          Map.entry(ProducerConfig.TRANSACTIONAL_ID_CONFIG, UNSET),
+          Map.entry(ProducerConfig.INTERCEPTOR_CLASSES_CONFIG, UNSET),
+          Map.entry(AdminClientConfig.BOOTSTRAP_CONTROLLERS_CONFIG, IGNORED),
+          Map.entry("serializer.encoding", UTF_8),
+          Map.entry("key.serializer.encoding", UTF_8),
+          Map.entry("value.serializer.encoding", UTF_8));
+
+  /** Names of librdkafka's, with those of the Java client. */
+  private static final Map<String, String> FOREIGN =
+      Map.of(
+          "ssl.ca.location", "ssl.truststore.location",
+          "ssl.certificate.location", "ssl.keystore.location",
+          "sasl.mechanisms", "sasl.mechanism");
 
   /**
-   * The brokers with the file's settings.
+   * The brokers with the file's settings. This also prepares the JVM for their login, so any of
+   * Kafka's clients can be made from them on any thread.
    *
    * @param fixed the service's own values, which the file may only repeat
-   * @param check throws a {@link KafkaException} if the service cannot use the settings
+   * @param check throws if the service cannot use the settings, as {@link ClientCheck} does
    */
   public Brokers read(String servers, Map<String, String> fixed, Consumer<Brokers> check) {
     if (!settings.has(variable)) {
       return new Brokers(servers, Map.of());
     }
     var file = settings.file(variable, "");
-    var brokers = new Brokers(servers, load(file));
-    for (var own :
-        List.of(brokers.fixed(), Map.of(ProducerConfig.TRANSACTIONAL_ID_CONFIG, UNSET), fixed)) {
-      own.forEach((name, value) -> {
-        if (!brokers.client().getOrDefault(name, value).equalsIgnoreCase(value)) {
-          throw invalid(
-              file, "sets %s; remove it, because the %s sets it".formatted(name, service));
-        }
-      });
-    }
-    var fault = fault(brokers, check);
-    if (fault.isPresent()) {
-      throw invalid(file, "cannot be used: " + fault.get());
-    }
-    checkNames(file, brokers.client());
-    return brokers;
-  }
-
-  /** Why Kafka's client cannot work with these settings, as far as that shows without a broker. */
-  private static Optional<String> fault(Brokers brokers, Consumer<Brokers> check) {
+    var setting = settings.get(variable, "");
+    var subject = "is \"%s\", which ".formatted(Redaction.of(file.toString()));
+    var own = new TreeMap<>(new Brokers(servers, Map.of()).fixed());
+    own.putAll(FIXED);
+    own.putAll(fixed);
     try {
-      var writer = new ProducerConfig(brokers.toWrite());
-      check.accept(brokers);
-      var codec = writer.getString(ProducerConfig.COMPRESSION_TYPE_CONFIG);
-      return Set.of("none", "gzip").contains(codec)
-          ? jaasFault(writer)
-          : Optional.of("compression.type=%s is not supported; use gzip or none".formatted(codec));
-    } catch (KafkaException e) {
-      return Optional.of(brokers.redact(String.valueOf(e.getMessage())));
-    }
-  }
-
-  /** The parser's own messages quote parts of the entry, such as half a password. */
-  private static Optional<String> jaasFault(ProducerConfig config) {
-    try {
-      if (config.getPassword(SaslConfigs.SASL_JAAS_CONFIG) != null
-          && config.getString(PROTOCOL).toUpperCase(Locale.ROOT).startsWith("SASL")) {
-        JaasContext.loadClientContext(config.values());
+      var client = load(file);
+      if (client.isEmpty()) {
+        setting.warn(subject + "has no settings, so Kafka connects without TLS or a login");
       }
-      return Optional.empty();
-    } catch (IllegalArgumentException | KafkaException e) {
-      return Optional.of(
-          "sasl.jaas.config must be one entry with an allowed login module, like: MODULE required username=\"...\" password=\"...\";");
+      ExtraJars.add(client.getOrDefault(ExtraJars.SETTING, ""), file.resolveSibling(""));
+      client.remove(ExtraJars.SETTING);
+      List<String> warnings = new ArrayList<>();
+      var brokers = new Check(servers, own, check, service).explained(client, warnings::add);
+      warnings.forEach(warning -> setting.warn(subject + warning));
+      return brokers;
+    } catch (Unusable e) {
+      throw setting.fault(subject + String.valueOf(e.getMessage()).replaceAll("\\p{Cc}", "?"));
     }
   }
 
-  private Map<String, String> load(Path file) {
+  private static Map<String, String> load(Path file) {
     var given = new Properties();
     try {
       // Kafka's own tools read the file as ISO 8859-1.
       given.load(new StringReader(TextFile.read(file, ISO_8859_1)));
     } catch (IOException | IllegalArgumentException e) {
-      throw invalid(file, "cannot be read: " + Redaction.of(e.toString()));
+      throw new Unusable("cannot be read: %s", Redaction.of(e.toString()));
     }
-    Map<String, String> client = new HashMap<>();
+    Map<String, String> client = new TreeMap<>();
     given.stringPropertyNames().forEach(name -> client.put(name, given.getProperty(name).trim()));
-    client.replace(ProducerConfig.ACKS_CONFIG, "-1", "all");
     return client;
   }
 
-  /**
-   * Plug-ins have settings of their own, so an unknown name is no error. It may be part of a
-   * password, so it is not shown.
-   */
-  private void checkNames(Path file, Map<String, String> client) {
-    var known = new HashSet<>(ProducerConfig.configNames());
-    known.addAll(ConsumerConfig.configNames());
-    client.forEach((name, value) -> {
-      if (known.contains(name)) {
-        return;
-      }
-      boolean meansProtocol =
-          letters(name + value).matches(".*securityprotocol(sasl|ssl).*")
-              || value.matches("(?i)(SASL_)?SSL|SASL_PLAINTEXT");
-      if (meansProtocol && !client.containsKey(PROTOCOL)) {
-        throw invalid(file, "misspells " + PROTOCOL + ", so that TLS and SASL would be off");
-      }
-      known.stream()
-          .filter(each -> letters(each).equals(letters(name)))
-          .forEach(meant ->
-              LOG.warn("{} has a setting that Kafka ignores; did you mean {}?", file, meant));
-    });
+  static boolean isQuoted(String value) {
+    return value.matches("(?s)[\"'“‘].*[\"'”’]");
   }
 
-  private static String letters(String text) {
+  static Unusable quoted(String name) {
+    return new Unusable(
+        "has quotes around the value of %s; remove them, because in a properties file they are part of the value",
+        name);
+  }
+
+  static String letters(String text) {
     return text.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
   }
 
-  private SettingsInvalid invalid(Path file, String why) {
-    return settings
-        .get(variable, "")
-        .fault("is \"%s\", which %s".formatted(Redaction.of(file.toString()), why));
+  /** All checks, for one service. */
+  private record Check(
+      String servers, Map<String, String> fixed, Consumer<Brokers> ofService, String service) {
+
+    /** A password may really be in quotes, so they are blamed only if they cause the failure. */
+    Brokers explained(Map<String, String> client, Consumer<String> warnings) {
+      try {
+        return run(client, warnings);
+      } catch (Unusable e) {
+        for (var name : knownNames()) {
+          var value = client.getOrDefault(name, "");
+          if (isQuoted(value)) {
+            var bare = new TreeMap<>(client);
+            bare.put(name, value.substring(1, value.length() - 1));
+            if (!fault(bare).equals(Optional.ofNullable(e.getMessage()))) {
+              throw quoted(name);
+            }
+          }
+        }
+        throw e;
+      }
+    }
+
+    private Optional<String> fault(Map<String, String> client) {
+      try {
+        run(client, ignored -> {});
+        return Optional.empty();
+      } catch (Unusable e) {
+        return Optional.ofNullable(e.getMessage());
+      }
+    }
+
+    private Brokers run(Map<String, String> given, Consumer<String> warnings) {
+      var client = withoutIgnored(given, warnings);
+      checkNames(client, warnings);
+      OAuthLogin.addTimeouts(client);
+      var resolved = new Brokers(servers, client);
+      try {
+        resolved = new Brokers(servers, resolve(client));
+        var config = new ProducerConfig(resolved.toWrite());
+        OAuthLogin.allow(config);
+        ofService.accept(resolved);
+        ClientCheck.ofProducer(config);
+        new SecurityCheck(resolved.client(), config, warnings).run();
+        // The port check reads this one. Secrets stay with their providers, which may rotate them.
+        client.replace(PROTOCOL, config.getString(PROTOCOL));
+        return new Brokers(servers, client);
+      } catch (Unusable e) {
+        throw e;
+      } catch (RuntimeException | LinkageError e) {
+        var text = explain(e, resolved);
+        for (var each : resolved.client().entrySet()) {
+          // Whatever comes from a provider may be a secret, in any setting.
+          if (!each.getValue().isEmpty() && !each.getValue().equals(client.get(each.getKey()))) {
+            text = text.replace(each.getValue(), "[hidden]");
+          }
+        }
+        throw new Unusable("cannot be used: %s", text);
+      }
+    }
+
+    /** Refuses another value for a fixed setting, or leaves it out. */
+    private Map<String, String> withoutIgnored(
+        Map<String, String> given, Consumer<String> warnings) {
+      Map<String, String> client = new HashMap<>(given);
+      client.replace(ProducerConfig.ACKS_CONFIG, "-1", "all");
+      fixed.forEach((name, own) -> {
+        var value = client.getOrDefault(name, own);
+        if (value.equalsIgnoreCase(own)
+            || (own.equals(UNSET) && value.isEmpty())
+            || (own.equals(UTF_8) && value.equalsIgnoreCase("UTF8"))) {
+          return;
+        }
+        if (!own.equals(IGNORED)) {
+          throw new Unusable("sets %s; remove it, because %s", name, reason(own));
+        }
+        client.remove(name);
+        if (!isDefault(name, value)) {
+          warnings.accept("sets %s; the %s ignores it".formatted(name, service));
+        }
+      });
+      return client;
+    }
+
+    private static boolean isDefault(String name, String value) {
+      return value.isEmpty()
+          || Stream.of(ProducerConfig.configDef(), ConsumerConfig.configDef())
+              .map(each -> String.valueOf(each.defaultValues().get(name)))
+              .anyMatch(value::equalsIgnoreCase);
+    }
+
+    private String reason(String own) {
+      return switch (own) {
+        case UNSET -> "it could change, lose or reorder records";
+        case UTF_8 -> "records are always UTF-8";
+        default -> "the %s sets it".formatted(service);
+      };
+    }
+
+    /** The settings with the values of their config providers. */
+    private static Map<String, String> resolve(Map<String, String> client) {
+      return new AbstractConfig(new ConfigDef(), client, false).originalsStrings();
+    }
+
+    private static String explain(Throwable failure, Brokers brokers) {
+      var text =
+          brokers.redact(
+              Brokers.causes(failure)
+                  .filter(cause -> !String.valueOf(cause.getCause()).equals(cause.getMessage()))
+                  .map(cause -> String.valueOf(cause instanceof Error ? cause : cause.getMessage()))
+                  .collect(Collectors.joining(": ")));
+      if (text.contains("oauthbearer.secured.OAuthBearerLoginCallbackHandler")) {
+        return text + " Since Kafka 4, its name has no \".secured\".";
+      }
+      return text.matches(".*(could not be found|Could not load|NoClassDefFoundError).*")
+          ? text.replaceFirst("\\.?$", "; " + ExtraJars.ADVICE)
+          : text;
+    }
+
+    /**
+     * Plug-ins have settings of their own, so an unknown name is no error. It may be part of a
+     * password, so it is not shown.
+     */
+    private static void checkNames(Map<String, String> client, Consumer<String> warnings) {
+      var known = knownNames();
+      client.forEach((name, value) -> {
+        if (known.contains(name)) {
+          return;
+        }
+        boolean meansProtocol =
+            letters(name + value).matches(".*securityprotocol(sasl|ssl).*")
+                || value.matches("(?i)(SASL_)?SSL|SASL_PLAINTEXT");
+        if (meansProtocol && !client.containsKey(PROTOCOL)) {
+          throw new Unusable("misspells %s, so that TLS and SASL would be off", PROTOCOL);
+        }
+        known.stream()
+            .filter(each -> letters(each).equals(letters(name)) || each.equals(FOREIGN.get(name)))
+            .forEach(meant ->
+                warnings.accept("has a setting that Kafka ignores; did you mean " + meant + "?"));
+      });
+    }
+
+    private static List<String> knownNames() {
+      var known = new HashSet<>(ProducerConfig.configNames());
+      known.addAll(ConsumerConfig.configNames());
+      known.addAll(FIXED.keySet());
+      return known.stream().sorted().toList();
+    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.inorder.relay.transport.kafka;
 
 import dev.inorder.kafka.Brokers;
+import dev.inorder.kafka.ClientCheck;
 import dev.inorder.kafka.KafkaProperties;
 import dev.inorder.kafka.PortCheck;
 import dev.inorder.kit.service.Settings;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** The topic that events go by: one for each producer. */
@@ -25,6 +27,19 @@ public record Topic(Brokers brokers, String name) {
           ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG,
           StringDeserializer.class.getName());
 
+  /**
+   * Further settings that could alter a record or move it from its flow's partition. The inbox
+   * makes up for the ignored ones, so they need not stop a relay that used to run with them.
+   */
+  private static final Map<String, String> RULED_OUT =
+      Map.ofEntries(
+          Map.entry("deserializer.encoding", KafkaProperties.UTF_8),
+          Map.entry("key.deserializer.encoding", KafkaProperties.UTF_8),
+          Map.entry("value.deserializer.encoding", KafkaProperties.UTF_8),
+          Map.entry(ConsumerConfig.CHECK_CRCS_CONFIG, KafkaProperties.IGNORED),
+          Map.entry(ProducerConfig.PARTITIONER_CLASS_CONFIG, KafkaProperties.IGNORED),
+          Map.entry(ProducerConfig.PARTITIONER_IGNORE_KEYS_CONFIG, KafkaProperties.IGNORED));
+
   /** Short, because a new client is opened within the time of a delivery. */
   private static final int PORT_CHECK_MS = 900;
 
@@ -40,8 +55,10 @@ public record Topic(Brokers brokers, String name) {
   /** The topic with the client settings of {@code RELAY_KAFKA_PROPERTIES}. */
   public static Topic from(String servers, String name, Settings settings) {
     var file = new KafkaProperties(settings, "RELAY_KAFKA_PROPERTIES", "relay");
+    var fixed = new HashMap<>(FIXED);
+    fixed.putAll(RULED_OUT);
     return new Topic(
-        file.read(servers, FIXED, each -> new ConsumerConfig(new Topic(each, name).toRead())),
+        file.read(servers, fixed, each -> ClientCheck.ofConsumer(new Topic(each, name).toRead())),
         name);
   }
 

@@ -1,0 +1,127 @@
+package dev.inorder.kafka;
+
+import static dev.inorder.kafka.KafkaProperties.letters;
+import static org.apache.kafka.common.config.SaslConfigs.SASL_MECHANISM;
+import static org.apache.kafka.common.config.SecurityConfig.SECURITY_PROVIDERS_CONFIG;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.security.auth.SecurityProviderCreator;
+
+/**
+ * Checks that {@code security.protocol} uses the file's login and TLS settings, and that these can
+ * work. It opens no connection.
+ *
+ * @param client the file's settings, with the values of its config providers
+ */
+record SecurityCheck(Map<String, String> client, ProducerConfig config, Consumer<String> warnings) {
+  static final String PROTOCOL = "security.protocol";
+
+  /** Nobody sets these unless a login is meant. The last ones are librdkafka's. */
+  private static final List<String> LOGIN =
+      List.of(
+          "sasl.jaas.config",
+          "sasl.login.class",
+          "sasl.login.callback.handler.class",
+          "sasl.client.callback.handler.class",
+          "sasl.oauthbearer.token.endpoint.url",
+          "sasl.oauthbearer.client.credentials.client.id",
+          "sasl.oauthbearer.client.credentials.client.secret",
+          "sasl.username",
+          "sasl.password");
+
+  /** The same for TLS. */
+  private static final List<String> TLS =
+      List.of(
+          "ssl.truststore.location",
+          "ssl.truststore.certificates",
+          "ssl.keystore.location",
+          "ssl.keystore.key",
+          "ssl.keystore.certificate.chain",
+          "ssl.engine.factory.class",
+          "ssl.ca.location",
+          "ssl.certificate.location",
+          "ssl.key.location");
+
+  /** A whole value, or a whole option of a JAAS line. */
+  private static final Pattern PLACEHOLDER =
+      Pattern.compile("(^|=\\s*[\"'])\\$\\{[A-Za-z_][\\w.]*(:[^}]*)?}($|[\"'])");
+
+  void run() {
+    boolean hasLogin = protocol().startsWith("SASL");
+    boolean hasTls = protocol().endsWith("SSL");
+    if (!hasLogin) {
+      refuseIgnored(LOGIN, "without a login", "SASL_SSL, or SASL_PLAINTEXT without TLS");
+      checkIgnoredMechanism();
+    }
+    if (!hasTls) {
+      refuseIgnored(TLS, "in plain text", hasLogin ? "SASL_SSL" : "SSL");
+    }
+    if (hasLogin || hasTls) {
+      requireProviders();
+    }
+    if (hasLogin) {
+      refusePlaceholders("sasl.");
+      LoginCheck.of(config, warnings).run();
+    }
+    if (hasTls) {
+      refusePlaceholders("ssl.");
+      new TlsCheck(config).run();
+    }
+  }
+
+  private String protocol() {
+    return config.getString(PROTOCOL).toUpperCase(Locale.ROOT);
+  }
+
+  private void refuseIgnored(List<String> names, String effect, String meant) {
+    for (var name : names) {
+      if (client.entrySet().stream()
+          .anyMatch(
+              each -> letters(each.getKey()).equals(letters(name)) && !each.getValue().isEmpty())) {
+        throw new Unusable(
+            "sets %s, but %s, so Kafka would ignore it and connect %s; set %s to %s, or remove %1$s",
+            name, stated(), effect, PROTOCOL, meant);
+      }
+    }
+  }
+
+  /** A template may keep a mechanism beside any protocol, but not without one. */
+  private void checkIgnoredMechanism() {
+    if (client.getOrDefault(SASL_MECHANISM, "").matches("|GSSAPI")) {
+      return;
+    }
+    if (client.containsKey(PROTOCOL)) {
+      warnings.accept("sets sasl.mechanism, which Kafka ignores because " + stated());
+    } else {
+      refuseIgnored(List.of(SASL_MECHANISM), "without a login", "SASL_SSL");
+    }
+  }
+
+  private String stated() {
+    return PROTOCOL + (client.containsKey(PROTOCOL) ? " is " + protocol() : " is not set");
+  }
+
+  /** Kafka only logs a provider that it cannot load. */
+  private void requireProviders() {
+    Stream.of(client.getOrDefault(SECURITY_PROVIDERS_CONFIG, "").split("[,\\s]+"))
+        .filter(name -> !name.isEmpty())
+        .forEach(name ->
+            ExtraJars.require(SECURITY_PROVIDERS_CONFIG, name, SecurityProviderCreator.class));
+  }
+
+  private void refusePlaceholders(String prefix) {
+    for (var name : ProducerConfig.configNames()) {
+      if (name.startsWith(prefix) && PLACEHOLDER.matcher(client.getOrDefault(name, "")).find()) {
+        throw new Unusable(
+            "has a placeholder in %s that nothing has filled in; write ${env:NAME}, set that variable, and add config.providers=env and config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider",
+            name);
+      }
+    }
+  }
+}
