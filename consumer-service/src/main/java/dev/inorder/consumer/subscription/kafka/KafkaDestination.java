@@ -6,6 +6,7 @@ import dev.inorder.consumer.subscription.sender.DestinationClient;
 import dev.inorder.consumer.subscription.sender.Response;
 import dev.inorder.consumer.subscription.sender.Run;
 import dev.inorder.kafka.Brokers;
+import dev.inorder.kafka.ClientCheck;
 import dev.inorder.kafka.KafkaProperties;
 import dev.inorder.kit.service.Settings;
 import java.util.List;
@@ -71,7 +72,8 @@ public final class KafkaDestination implements DestinationClient {
     var servers =
         settings.text(Kafka.VARIABLE, "", "a comma-separated list of host:port", Brokers.SERVERS);
     var file = new KafkaProperties(settings, "CONSUMER_KAFKA_PROPERTIES", "consumer");
-    return Optional.of(file.read(servers, FIXED, ignored -> {}));
+    return Optional.of(
+        file.read(servers, FIXED, each -> ClientCheck.ofBuffer(each, BATCH_BYTES, BUFFER_BYTES)));
   }
 
   @Override
