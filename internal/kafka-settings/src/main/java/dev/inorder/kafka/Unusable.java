@@ -5,6 +5,7 @@ final class Unusable extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /** The message continues the words "the file, which". */
+  @SuppressWarnings("AnnotateFormatMethod") // Error Prone's annotations are no dependency.
   Unusable(String format, Object... values) {
     super(format.formatted(values));
   }

@@ -72,6 +72,7 @@ class KafkaPropertiesTest {
         "-----BEGIN CERTIFICATE-----\n%s\n-----END CERTIFICATE-----\n"
             .formatted(Base64.getMimeEncoder().encodeToString(certificate.getEncoded())));
     Files.writeString(folder.resolve("values"), "protocol=SASL_SSL\npassword=madeup\n");
+    Files.writeString(folder.resolve("token"), "e30.e30.e30");
     Files.writeString(folder.resolve("broken.jar"), "<html>404</html>");
   }
 
@@ -177,6 +178,8 @@ class KafkaPropertiesTest {
           @SASL~sasl.mechanism=OAUTHBEARER~sasl.jaas.config=@Bearer unsecuredLoginStringClaim_sub="app";
           @SASL~sasl.jaas.config=com.sun.security.auth.module.Krb5LoginModule required serviceName="kafka";
           @Files~security.protocol=${file:@/values:protocol}~sasl.mechanism=PLAIN~sasl.jaas.config=@Plain username="app" password="${file:@/values:password}";
+          @OAuth~@Handler~@Url=http://127.0.0.1:1/~sasl.oauthbearer.assertion.file=@/token
+          @OAuth~@Handler~@Url=file://@/token
           @TLS~ssl.endpoint.identification.algorithm=
           @TLS~ssl.truststore.location=@/JKS
           @TLS~ssl.truststore.location=@/quoted~ssl.truststore.password="madeup"
