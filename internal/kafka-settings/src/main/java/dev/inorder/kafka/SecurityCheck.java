@@ -1,7 +1,6 @@
 package dev.inorder.kafka;
 
 import static dev.inorder.kafka.KafkaProperties.letters;
-import static org.apache.kafka.common.config.SaslConfigs.SASL_MECHANISM;
 import static org.apache.kafka.common.config.SecurityConfig.SECURITY_PROVIDERS_CONFIG;
 
 import java.util.List;
@@ -26,6 +25,7 @@ record SecurityCheck(Map<String, String> client, ProducerConfig config, Consumer
   private static final List<String> LOGIN =
       List.of(
           "sasl.jaas.config",
+          "sasl.mechanism",
           "sasl.login.class",
           "sasl.login.callback.handler.class",
           "sasl.client.callback.handler.class",
@@ -56,11 +56,10 @@ record SecurityCheck(Map<String, String> client, ProducerConfig config, Consumer
     boolean hasLogin = protocol().startsWith("SASL");
     boolean hasTls = protocol().endsWith("SSL");
     if (!hasLogin) {
-      refuseIgnored(LOGIN, "without a login", "SASL_SSL, or SASL_PLAINTEXT without TLS");
-      checkIgnoredMechanism();
+      checkIgnored(LOGIN, "without a login", "SASL_SSL, or SASL_PLAINTEXT without TLS");
     }
     if (!hasTls) {
-      refuseIgnored(TLS, "in plain text", hasLogin ? "SASL_SSL" : "SSL");
+      checkIgnored(TLS, "in plain text", hasLogin ? "SASL_SSL" : "SSL");
     }
     if (hasLogin || hasTls) {
       requireProviders();
@@ -79,32 +78,31 @@ record SecurityCheck(Map<String, String> client, ProducerConfig config, Consumer
     return config.getString(PROTOCOL).toUpperCase(Locale.ROOT);
   }
 
-  private void refuseIgnored(List<String> names, String effect, String meant) {
-    for (var name : names) {
-      if (client.entrySet().stream()
-          .anyMatch(
-              each -> letters(each.getKey()).equals(letters(name)) && !each.getValue().isEmpty())) {
-        throw new Unusable(
-            "sets %s, but %s, so Kafka would ignore it and connect %s; set %s to %s, or remove %1$s",
-            name, stated(), effect, PROTOCOL, meant);
-      }
-    }
-  }
-
-  /** A template may keep a mechanism beside any protocol, but not without one. */
-  private void checkIgnoredMechanism() {
-    if (client.getOrDefault(SASL_MECHANISM, "").matches("|GSSAPI")) {
+  /** A template may keep such settings beside any protocol, but not without one. */
+  private void checkIgnored(List<String> names, String effect, String meant) {
+    var given = names.stream().filter(this::isGiven).findFirst();
+    if (given.isEmpty()) {
       return;
     }
-    if (client.containsKey(PROTOCOL)) {
-      warnings.accept("sets sasl.mechanism, which Kafka ignores because " + stated());
-    } else {
-      refuseIgnored(List.of(SASL_MECHANISM), "without a login", "SASL_SSL");
+    var fault =
+        "sets %s, but %s is %s, so Kafka ignores it and connects %s; set %2$s to %s, or remove %1$s"
+            .formatted(
+                given.get(),
+                PROTOCOL,
+                client.containsKey(PROTOCOL) ? protocol() : "not set",
+                effect,
+                meant);
+    if (!client.containsKey(PROTOCOL)) {
+      throw new Unusable("%s", fault);
     }
+    warnings.accept(fault);
   }
 
-  private String stated() {
-    return PROTOCOL + (client.containsKey(PROTOCOL) ? " is " + protocol() : " is not set");
+  /** GSSAPI is the default mechanism, which a full list of settings repeats. */
+  private boolean isGiven(String name) {
+    return client.entrySet().stream()
+        .anyMatch(each ->
+            letters(each.getKey()).equals(letters(name)) && !each.getValue().matches("|GSSAPI"));
   }
 
   /** Kafka only logs a provider that it cannot load. */

@@ -85,12 +85,10 @@ class KafkaPropertiesTest {
           value.serializer.encoding=ISO-8859-1 | sets value.serializer.encoding; remove it, because records are always UTF-8
           interceptor.classes=a.B | it could change, lose or reorder records
           sasl.mechanism=PLAIN~sasl.jaas.config=@Plain @User; | sets sasl.jaas.config, but security.protocol is not set
-          @TLS~sasl.mechanism=PLAIN~sasl.jaas.config=@Plain @User; | security.protocol is SSL, so Kafka would ignore it and connect without a login
           sasl.mechanism=PLAIN | sets sasl.mechanism, but security.protocol is not set
           sasl.username=app~sasl.password=madeup | without a login
           SASL_JAAS_CONFIG=@Plain @User; | without a login
-          ssl.truststore.location=@/JKS | connect in plain text; set security.protocol to SSL
-          @SASL~sasl.mechanism=PLAIN~sasl.jaas.config=@Plain @User;~ssl.truststore.location=@/JKS | set security.protocol to SASL_SSL
+          ssl.truststore.location=@/JKS | connects in plain text; set security.protocol to SSL
           @SASL~sasl.mechanism=PLAIN | without a login; add sasl.jaas.config
           @SASL~sasl.mechanism=PLAIN~sasl.username=app~sasl.password=madeup | does not read sasl.username
           @SASL~sasl.jaas.config=@Plain @User; | sasl.mechanism is not set; that module needs PLAIN
@@ -198,7 +196,9 @@ class KafkaPropertiesTest {
       delimiter = '|',
       textBlock =
           """
-          security.protocol=PLAINTEXT~sasl.mechanism=PLAIN | Kafka ignores because security.protocol is PLAINTEXT
+          security.protocol=PLAINTEXT~sasl.mechanism=PLAIN | security.protocol is PLAINTEXT, so Kafka ignores it
+          @TLS~sasl.mechanism=PLAIN~sasl.jaas.config=@Plain @User; | security.protocol is SSL, so Kafka ignores it and connects without a login
+          @SASL~sasl.mechanism=PLAIN~sasl.jaas.config=@Plain @User;~ssl.truststore.location=@/JKS | set security.protocol to SASL_SSL
           @TLS~ssl.ca.location=@/ca.pem | did you mean ssl.truststore.location?
           ~ | has no settings
           LINGER_MS=5 | did you mean linger.ms?
