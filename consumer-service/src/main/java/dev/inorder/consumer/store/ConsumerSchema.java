@@ -32,7 +32,8 @@ public final class ConsumerSchema {
               "sqlite/016-retention.sql",
               "sqlite/017-accounting.sql",
               "sqlite/018-oldest-release.sql",
-              "sqlite/019-replayed-history.sql"));
+              "sqlite/019-replayed-history.sql",
+              "sqlite/020-replay-control.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -60,7 +61,8 @@ public final class ConsumerSchema {
               "postgres/019-set-based-take.sql",
               "postgres/020-oldest-release.sql",
               "postgres/021-batch-guard.sql",
-              "postgres/022-replayed-history.sql"),
+              "postgres/022-replayed-history.sql",
+              "postgres/023-replay-control.sql"),
           List.of(
               "position_raise",
               "position_refresh",
