@@ -5,9 +5,13 @@ import dev.inorder.consumer.inbox.SqlInbox;
 import dev.inorder.consumer.source.SqlConsumerId;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.consumer.subscription.Subscriptions;
+import dev.inorder.consumer.subscription.activity.Activity;
+import dev.inorder.consumer.subscription.activity.LocalSenderLeases;
+import dev.inorder.consumer.subscription.activity.SenderLeases;
+import dev.inorder.consumer.subscription.activity.SqlSenderLeases;
+import dev.inorder.consumer.subscription.activity.SqlWorkerSessions;
+import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.WorkerRoleStore;
-import dev.inorder.consumer.subscription.queue.SubscriptionRunners.SenderLeases;
-import dev.inorder.consumer.subscription.sender.SqlSenderLeases;
 import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.postgres.PostgresDatabase;
@@ -15,6 +19,7 @@ import dev.inorder.storage.service.OwnNameTable;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.storage.sqlite.SqliteDatabase;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -53,7 +58,7 @@ record ConsumerEngine(
               SqlConsumerId.inFile(database, file),
               new Subscriptions.Policy(
                   settings.webhookHosts(), settings.kafka().isPresent(), Optional.empty()),
-              SenderLeases.UNCONTESTED,
+              new LocalSenderLeases(),
               Optional.empty());
         } catch (RuntimeException e) {
           database.close();
@@ -76,5 +81,12 @@ record ConsumerEngine(
             Optional.of(new SqlActivity(database)));
       }
     };
+  }
+
+  /** What may still handle events of a paused subscription. */
+  List<Activity> activityOf(Subscription paused) {
+    return paused.definition().destination().isPresent()
+        ? leases.activity(paused)
+        : new SqlWorkerSessions(database).activity(paused);
   }
 }

@@ -221,7 +221,8 @@ public final class ConsumerService implements AutoCloseable {
       Predicate<String> workers) {
     var engine = pipelines.first().engine;
     var runners = shared.runners();
-    var subscriptions = new Subscriptions(store, pipelines, engine.policy(), runners::changed);
+    var subscriptions =
+        new Subscriptions(store, pipelines, engine.policy(), engine::activityOf, runners::changed);
     SubscriptionFile.declare(
         shared.settings().subscriptions(), shared.settings().subscriptionsOrigin(), subscriptions);
     var telemetry = new SubscriptionTelemetry(shared.kit(), shared.clock(), subscriptions);

@@ -56,20 +56,22 @@ public final class OperatorActionTable {
 
   private static final String ADD_ON_SUBSCRIPTION =
       """
-      INSERT INTO act (act, subscription, flow_id, seq, at, actor, reason)
-      VALUES (?, ?, ?, ?, ?, ?, ?)\
+      INSERT INTO act (act, subscription_id, subscription, flow_id, seq, at, actor, reason)
+      VALUES (?, ?, ?, ?, ?, ?, ?, ?)\
       """;
 
   private OperatorActionTable() {}
 
   /** An action on a subscription, or on one of its events. */
-  public record OnSubscription(What what, String name, Optional<FlowSeq> step, Signature by) {}
+  public record OnSubscription(
+      What what, long id, String name, Optional<FlowSeq> step, Signature by) {}
 
   public static void add(Transaction tx, OnSubscription act, Instant now) {
     var by = act.by();
     tx.changeOne(
         ADD_ON_SUBSCRIPTION,
         act.what().word(),
+        act.id(),
         act.name(),
         act.step().map(step -> step.flow().value()),
         act.step().map(FlowSeq::seq),

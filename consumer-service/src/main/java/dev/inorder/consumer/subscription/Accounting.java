@@ -4,16 +4,18 @@ import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.AccountingStore;
 import dev.inorder.consumer.subscription.queue.Miss;
 import dev.inorder.consumer.subscription.queue.Replay;
+import dev.inorder.consumer.subscription.queue.Replay.Withdrawn;
 import dev.inorder.event.Intervention;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
- * Replays a subscription's events and acknowledges its misses, in some sources. Each source has a
- * database of its own, so an action is audited before it takes effect in any. A source that fails
- * makes the action fail.
+ * Starts and cancels a subscription's replays and acknowledges its misses, in some sources. Each
+ * source has a database of its own, so an action is audited before it takes effect in any. A source
+ * that fails makes the action fail.
  */
 record Accounting(
     Subscriptions subscriptions, Subscription subscription, List<AccountingStore> sources) {
@@ -38,12 +40,44 @@ record Accounting(
               request.by());
       for (int i = 0; i < sources.size(); i++) {
         if (!plans.get(i).isEmpty()
-            && !subscriptions.announce(sources.get(i).start(replay, plans.get(i)))) {
+            && !subscriptions.announce(start(sources.get(i), replay, plans.get(i)))) {
           return Optional.empty();
         }
       }
     }
     return Optional.of(total);
+  }
+
+  /** Storing a newer filter rules out a rollback to release 0.4, so a small replay avoids it. */
+  private boolean start(AccountingStore source, Replay replay, Replay.Plan plan) {
+    if (replay.hasNewFilter()) {
+      if (source.queueAtOnce(replay)) {
+        return true;
+      }
+      subscriptions.store().requireReplayFilters();
+    }
+    return source.start(replay, plan);
+  }
+
+  /** Ends the queueing in every source, and then takes back as many events as time allows. */
+  Withdrawn cancelReplay(Intervention request) {
+    long deadline = System.nanoTime() + LONGEST_COUNT.toNanos();
+    var found = sum(AccountingStore::replayed);
+    if (request.isDryRun() || found.isEmpty()) {
+      return found;
+    }
+    subscriptions
+        .store()
+        .audit("cancel_replay", subscription, found.events() + " queued events", request.by());
+    try {
+      return sum(AccountingStore::stopReplay).plus(sum(source -> source.withdraw(deadline)));
+    } finally {
+      subscriptions.changed().run();
+    }
+  }
+
+  private Withdrawn sum(Function<AccountingStore, Withdrawn> work) {
+    return sources.stream().map(work).reduce(Withdrawn.NOTHING, Withdrawn::plus);
   }
 
   /** Returns the number of missed events. They stay if the operator expects another number. */

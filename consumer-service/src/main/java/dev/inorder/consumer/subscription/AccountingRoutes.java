@@ -8,6 +8,7 @@ import dev.inorder.consumer.subscription.definition.KindPatterns;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.Replay;
 import dev.inorder.event.Fault;
+import dev.inorder.event.Fields;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Intervention;
 import dev.inorder.event.SourceId;
@@ -19,18 +20,21 @@ import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.Route.Role;
+import dev.inorder.kit.http.Timestamp;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Lists the missed events, and replays or acknowledges them. Without {@code source}, an action
- * covers all sources.
+ * Lists the missed events, acknowledges them, and starts or cancels a replay. Without {@code
+ * source}, an action covers all sources.
  */
 public record AccountingRoutes(Subscriptions subscriptions) {
   public List<Route> routes() {
     return List.of(
         Route.get(Role.READ, "/missed", ignored -> list()),
         action("replay", this::replay),
+        action("cancel", this::cancel),
         action("acknowledge", this::acknowledge));
   }
 
@@ -57,20 +61,34 @@ public record AccountingRoutes(Subscriptions subscriptions) {
 
   private Response replay(Request request) {
     var fields =
-        JsonRequests.fields(request, HttpInterventions.members("flow_id", "kinds", "missed"));
+        JsonRequests.fields(
+            request,
+            HttpInterventions.members(
+                "flow_id",
+                "kinds",
+                "missed",
+                "skipped",
+                "first_seq",
+                "last_seq",
+                "since",
+                "until"));
     Optional<FlowId> flow = fields.has("flow_id") ? fields.flowId("flow_id") : Optional.empty();
     List<String> kinds = fields.has("kinds") ? DefinitionReader.kinds(fields) : List.of();
-    boolean isOnlyMissed = fields.has("missed") && fields.flag("missed").orElse(false);
+    var only = only(fields);
+    var seqs = seqs(fields);
+    var times = times(fields);
     var intervention = HttpInterventions.read(fields);
     var accounting = accounting(request);
     var subscription = accounting.subscription();
     return accounting
-        .replay(new Replay(flow, ownKinds(subscription, kinds), isOnlyMissed), intervention)
+        .replay(new Replay(flow, ownKinds(subscription, kinds), only, seqs, times), intervention)
         .map(plan ->
             Response.json(
                 200,
                 result(plan.isEmpty() ? "unchanged" : "replaying", subscription, intervention)
                     .put("events", plan.events())
+                    .put("waiting", plan.waiting())
+                    .put("repeated", plan.repeated())
                     .put("after_later_events", plan.late())
                     .put("not_stored", plan.notStored())
                     .put("counted_all", plan.isComplete())))
@@ -82,6 +100,58 @@ public record AccountingRoutes(Subscriptions subscriptions) {
                     "another replay is still queueing events for subscription %s; retry when the subscription no longer shows to_replay"
                         .formatted(subscription.name()))
                 .answer());
+  }
+
+  private static Replay.Only only(Fields fields) {
+    boolean isMissed = fields.has("missed") && fields.flag("missed").orElse(false);
+    if (!fields.has("skipped") || !fields.flag("skipped").orElse(false)) {
+      return isMissed ? Replay.Only.MISSED : Replay.Only.ANY;
+    }
+    if (isMissed) {
+      fields.fault("skipped", "cannot be combined with missed; replay one after the other");
+    }
+    return Replay.Only.SKIPPED;
+  }
+
+  private static Replay.Range seqs(Fields fields) {
+    long first = fields.has("first_seq") ? fields.seq("first_seq").orElse(0L) : 0;
+    long last =
+        fields.has("last_seq") ? fields.seq("last_seq").orElse(Long.MAX_VALUE) : Long.MAX_VALUE;
+    if (last < first) {
+      fields.fault("last_seq", "is %d, but first_seq is %d".formatted(last, first));
+    }
+    return new Replay.Range(first, last);
+  }
+
+  private static Replay.Range times(Fields fields) {
+    long first = time(fields, "since").orElse(0L);
+    long last = time(fields, "until").map(until -> until - 1).orElse(Long.MAX_VALUE);
+    if (last < first) {
+      fields.fault("until", "must be later than since");
+    }
+    return new Replay.Range(first, last);
+  }
+
+  private static Optional<Long> time(Fields fields, String name) {
+    return fields.has(name)
+        ? fields
+            .spelled(name, "must be a time such as 2026-03-01T09:30:00Z", Timestamp::parse)
+            .map(Instant::toEpochMilli)
+        : Optional.empty();
+  }
+
+  private Response cancel(Request request) {
+    var intervention =
+        HttpInterventions.read(JsonRequests.fields(request, HttpInterventions.members()));
+    var accounting = accounting(request);
+    var done = accounting.cancelReplay(intervention);
+    var word = done.isComplete() ? "cancelled" : "cancelling";
+    return Response.json(
+        200,
+        result(done.isEmpty() ? "unchanged" : word, accounting.subscription(), intervention)
+            .put("events", done.events())
+            .put("missed", done.missed())
+            .put("skipped", done.skipped()));
   }
 
   /** The subscription's kinds among the requested ones. Its handlers know no others. */

@@ -22,8 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 
-/** Lists, retries and skips the failing flows that a subscription has in one source. */
+/** Lists, retries and skips a subscription's failing flows in one source, and lists the skips. */
 public record SubscriptionFlowRoutes(Subscriptions subscriptions, QueueStore queue) {
+  private static final int SKIPS_OF_A_FLOW = 100;
+
   public List<Route> routes() {
     var flow = "/subscriptions/{name}/flows/{flow_id}";
     return List.of(
@@ -32,6 +34,11 @@ public record SubscriptionFlowRoutes(Subscriptions subscriptions, QueueStore que
             "/subscriptions/{name}/flows",
             Set.of(Paging.LIMIT, Paging.CURSOR),
             this::failing),
+        Route.get(
+            Role.READ,
+            "/subscriptions/{name}/skipped",
+            Set.of(Paging.LIMIT, Paging.CURSOR),
+            this::skipped),
         Route.post(Role.OPERATE, flow + "/retry", request -> act(request, queue::retry, "retried")),
         Route.post(Role.OPERATE, flow + "/skip", request -> act(request, queue::skip, "skipped")));
   }
@@ -41,7 +48,16 @@ public record SubscriptionFlowRoutes(Subscriptions subscriptions, QueueStore que
     List<ObjectNode> items = new ArrayList<>();
     for (var subscription : subscriptions.list()) {
       var progress = queue.backlog(subscription, flow);
-      if (progress.handledSeq() > 0
+      var accounting = queue.accounting(subscription);
+      long skipped = accounting.skipped(Optional.of(flow));
+      if (skipped > 0) {
+        var json = SubscriptionJson.ofFlow(subscription, progress).put("skipped", skipped);
+        var skips = json.putArray("skips");
+        accounting
+            .skips(flow, SKIPS_OF_A_FLOW)
+            .forEach(each -> skips.add(SubscriptionJson.skip(each)));
+        items.add(json);
+      } else if (progress.handledSeq() > 0
           || progress.backlog().lag() > 0
           || progress.backlog().missed() > 0) {
         items.add(SubscriptionJson.ofFlow(subscription, progress));
@@ -54,6 +70,12 @@ public record SubscriptionFlowRoutes(Subscriptions subscriptions, QueueStore que
     var paging = Paging.of("failing", request.query());
     var found = queue.failing(named(request), paging.after(FlowId::parse), paging.toRead());
     return paging.answer(found, SubscriptionJson::failure, failure -> failure.flow().value());
+  }
+
+  private Response skipped(Request request) {
+    var paging = Paging.of("skipped", request.query());
+    var found = queue.accounting(named(request)).skips(paging.beforePosition(), paging.toRead());
+    return paging.answer(found, SubscriptionJson::skip, skip -> Long.toString(skip.position()));
   }
 
   private Response act(

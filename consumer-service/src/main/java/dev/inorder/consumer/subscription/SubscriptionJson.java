@@ -2,7 +2,9 @@ package dev.inorder.consumer.subscription;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.consumer.api.ConsumerJson;
+import dev.inorder.consumer.subscription.activity.Activity;
 import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.definition.Skip;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.consumer.subscription.queue.Backlog;
@@ -61,6 +63,55 @@ final class SubscriptionJson {
         .put("error", failure.error())
         .put("at", Timestamp.of(failure.at()))
         .put("retry_at", Timestamp.of(failure.retryAt()));
+  }
+
+  static ObjectNode skip(Skip skip) {
+    var body = ConsumerJson.object();
+    skip.source().ifPresent(source -> body.put("source", source));
+    body.put("flow_id", skip.flow().value()).put("seq", skip.seq());
+    skip.kind().ifPresent(kind -> body.put("kind", kind));
+    return body.put("stored", skip.kind().isPresent())
+        .put("at", Timestamp.of(skip.at()))
+        .put("actor", skip.by().actor())
+        .put("reason", skip.by().reason());
+  }
+
+  static ObjectNode activity(Activity activity) {
+    var body = ConsumerJson.object();
+    return switch (activity) {
+      case Activity.WorkerTransaction worker -> transaction(worker);
+      case Activity.InFlight(var flows) ->
+          body.put("type", "in_flight")
+              .put("flows", flows)
+              .put(
+                  "detail",
+                  "the requests or records in flight for %d %s"
+                      .formatted(flows, flows == 1 ? "flow" : "flows"));
+      case Activity.UninformedSender ignored ->
+          body.put("type", "sender").put("detail", "the sender, which has not yet seen the pause");
+      case Activity.SilentSender(var left) ->
+          body.put("type", "timeout")
+              .put("left_ms", left.toMillis())
+              .put(
+                  "detail",
+                  "the timeout of any requests from a replica that has lost its lease or runs release 0.4");
+    };
+  }
+
+  private static ObjectNode transaction(Activity.WorkerTransaction worker) {
+    var body = ConsumerJson.object().put("type", "transaction");
+    worker.pid().ifPresent(pid -> body.put("pid", pid));
+    worker.role().ifPresent(role -> body.put("role", role));
+    worker.application().ifPresent(name -> body.put("application", name));
+    worker.since().ifPresent(since -> body.put("since", Timestamp.of(since)));
+    return body.put(
+        "detail",
+        worker
+                .pid()
+                .map(pid -> "a worker's open transaction, in PostgreSQL process " + pid)
+                .orElse("a worker's prepared transaction")
+            + worker.role().map(", as role "::concat).orElse("")
+            + worker.application().map(", from "::concat).orElse(""));
   }
 
   static ObjectNode incident(Subscription subscription, Miss.Incident incident) {

@@ -2,6 +2,7 @@ package dev.inorder.consumer.subscription;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.consumer.api.ConsumerJson;
+import dev.inorder.consumer.subscription.activity.Activity;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Definition.InvalidSubscription;
 import dev.inorder.consumer.subscription.definition.DefinitionReader;
@@ -16,13 +17,18 @@ import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.Route.Role;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiPredicate;
 
 /** Defines, shows, pauses and resumes subscriptions. They span all sources. */
 public record SubscriptionRoutes(Subscriptions subscriptions) {
+  private static final Duration AWAIT_SENDER = Duration.ofSeconds(2);
+  private static final Duration POLL = Duration.ofMillis(20);
+
   public List<Route> routes() {
     return List.of(
         Route.get(Role.READ, "/subscriptions", ignored -> list()),
@@ -94,11 +100,39 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
     JsonRequests.requireNone(fields.faults());
     var subscription = named(request);
     var result = action.test(subscription, by.orElseThrow()) ? done : "unchanged";
-    return Response.json(200, result(result, subscription.name()));
+    var json = result(result, subscription.name());
+    subscriptions
+        .find(subscription.name())
+        .filter(changed -> changed.pause().isPresent())
+        .ifPresent(paused -> addActivity(json, activityOnceSeen(paused)));
+    return Response.json(200, json);
+  }
+
+  /** Gives the sender a moment to see the pause, so that the response can say what it has left. */
+  private List<Activity> activityOnceSeen(Subscription paused) {
+    long deadline = System.nanoTime() + AWAIT_SENDER.toNanos();
+    var activity = subscriptions.activity().apply(paused);
+    while (activity.contains(new Activity.UninformedSender()) && System.nanoTime() - deadline < 0) {
+      LockSupport.parkNanos(POLL.toNanos());
+      activity = subscriptions.activity().apply(paused);
+    }
+    return activity;
+  }
+
+  private static void addActivity(ObjectNode json, List<Activity> activity) {
+    json.put("idle", activity.isEmpty());
+    activity.forEach(each -> json.withArray("waiting_for").add(SubscriptionJson.activity(each)));
   }
 
   private ObjectNode json(Subscription subscription) {
     var json = SubscriptionJson.subscription(subscription, subscriptions.backlog(subscription));
+    if (subscription.pause().isPresent()) {
+      addActivity(json, subscriptions.activity().apply(subscription));
+    }
+    long skipped = subscriptions.skipped(subscription);
+    if (skipped > 0) {
+      json.put("skipped", skipped);
+    }
     subscriptions
         .unusableSources()
         .forEach(source -> json.withArray("unusable_sources").add(source));

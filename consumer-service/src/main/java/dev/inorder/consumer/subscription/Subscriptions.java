@@ -2,6 +2,7 @@ package dev.inorder.consumer.subscription;
 
 import static java.util.stream.Collectors.toMap;
 
+import dev.inorder.consumer.subscription.activity.Activity;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Definition.InvalidSubscription;
 import dev.inorder.consumer.subscription.definition.Handover;
@@ -22,16 +23,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
  * What users and operators can do with subscriptions, across all sources.
  *
+ * @param activity finds what may still handle events of a paused subscription
  * @param changed run after each committed change
  */
 public record Subscriptions(
-    SubscriptionStore store, Sources sources, Policy policy, Runnable changed) {
+    SubscriptionStore store,
+    Sources sources,
+    Policy policy,
+    Function<Subscription, List<Activity>> activity,
+    Runnable changed) {
   private static final RandomGenerator IDS = new SecureRandom();
 
   /**
@@ -54,6 +61,15 @@ public record Subscriptions(
   public Backlog backlog(Subscription subscription) {
     return sources.each(sources.discoverQueues(), queue -> queue.backlog(subscription)).stream()
         .reduce(Backlog.NONE, Backlog::plus);
+  }
+
+  /** The skipped events of all usable sources. */
+  long skipped(Subscription subscription) {
+    return sources
+        .each(sources.queues(), queue -> queue.accounting(subscription).skipped(Optional.empty()))
+        .stream()
+        .mapToLong(Long::longValue)
+        .sum();
   }
 
   /**

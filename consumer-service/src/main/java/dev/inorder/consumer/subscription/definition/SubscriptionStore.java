@@ -10,6 +10,8 @@ import dev.inorder.event.Signature;
 import dev.inorder.event.Word;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect;
+import dev.inorder.storage.OldestRelease;
+import dev.inorder.storage.ReleaseNumber;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
@@ -28,6 +30,10 @@ import java.util.function.BiConsumer;
  */
 public final class SubscriptionStore {
   public static final int LIMIT = 64;
+
+  /** What a database needs once it stores a replay with a filter that release 0.4 lacks. */
+  public static final OldestRelease REPLAY_FILTERS =
+      new OldestRelease(new ReleaseNumber(0, 5), "a replay by skip, seq or time");
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -340,7 +346,8 @@ public final class SubscriptionStore {
 
   private static OperatorActionTable.OnSubscription action(
       What what, Subscription subscription, Signature by) {
-    return new OperatorActionTable.OnSubscription(what, subscription.name(), Optional.empty(), by);
+    return new OperatorActionTable.OnSubscription(
+        what, subscription.id(), subscription.name(), Optional.empty(), by);
   }
 
   /** Records an action if it has changed a row, and returns whether it has. */
@@ -358,6 +365,14 @@ public final class SubscriptionStore {
             action, "subscription " + subscription.name() + ", " + events, by.actor(), by.reason());
     database.write(tx -> {
       AuditTable.add(tx, clock.instant(), entry);
+      return true;
+    });
+  }
+
+  /** Keeps release 0.4 from starting, before a source stores a replay that it cannot read. */
+  public void requireReplayFilters() {
+    database.write(tx -> {
+      database.requireRelease(tx, REPLAY_FILTERS);
       return true;
     });
   }

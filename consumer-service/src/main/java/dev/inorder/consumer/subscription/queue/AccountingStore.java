@@ -1,18 +1,24 @@
 package dev.inorder.consumer.subscription.queue;
 
 import dev.inorder.consumer.subscription.definition.KindPatterns;
+import dev.inorder.consumer.subscription.definition.Skip;
+import dev.inorder.consumer.subscription.definition.SkipTable;
 import dev.inorder.consumer.subscription.definition.Subscription;
+import dev.inorder.consumer.subscription.definition.SubscriptionStore;
+import dev.inorder.consumer.subscription.queue.Replay.Withdrawn;
+import dev.inorder.event.FlowId;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Records, lists and clears the misses of one subscription in one source, and starts its replays
- * there.
+ * Records, lists and clears the misses of one subscription in one source, lists its skips, and
+ * starts and cancels its replays there.
  */
 public final class AccountingStore {
   private final Database database;
@@ -53,6 +59,21 @@ public final class AccountingStore {
 
   public List<Miss.Incident> incidents() {
     return database.read(view -> MissTable.incidents(view, id));
+  }
+
+  /** Counts the skipped events of one flow or of all. */
+  public long skipped(Optional<FlowId> flow) {
+    return database.read(view -> new SkipTable(subscription).count(view, flow));
+  }
+
+  /** The latest skips before a position. */
+  public List<Skip> skips(long before, int limit) {
+    return database.read(view -> new SkipTable(subscription).list(view, before, limit));
+  }
+
+  /** The latest skips in one flow. */
+  public List<Skip> skips(FlowId flow, int limit) {
+    return database.read(view -> new SkipTable(subscription).list(view, flow, limit));
   }
 
   /** Clears the misses that were recorded by a time, in short transactions. */
@@ -100,11 +121,19 @@ public final class AccountingStore {
     return database.read(view -> ReplayTable.find(view, id).isPresent());
   }
 
+  /** Queues a small replay without storing it. Returns false if it has to be {@link #start}ed. */
+  public boolean queueAtOnce(Replay replay) {
+    return database.writeReadCommitted(tx -> lock.apply(tx).replayAtOnce(replay));
+  }
+
   /** Stores a replay for the subscription's runner. Returns false if another is still queueing. */
   public boolean start(Replay replay, Replay.Plan plan) {
     return database.writeReadCommitted(tx -> {
       var unused = lock.apply(tx);
       tx.lock("deletion");
+      if (replay.hasNewFilter()) {
+        database.requireRelease(tx, SubscriptionStore.REPLAY_FILTERS);
+      }
       SubscriptionFeedTable.setHasWork(tx, id, true);
       var events = events(tx);
       return ReplayTable.add(
@@ -112,10 +141,46 @@ public final class AccountingStore {
     });
   }
 
+  /** What {@link #stopReplay} and {@link #withdraw} would do. */
+  public Withdrawn replayed() {
+    return database.read(view -> SqlReplayPage.count(view, id));
+  }
+
+  /** Ends the queueing of a replay, if one is stored. */
+  public Withdrawn stopReplay() {
+    return database.writeReadCommitted(tx -> lock.apply(tx).replayPage().stop());
+  }
+
+  /**
+   * Takes the events that replays have added out of the queue: one page, and more until a {@link
+   * System#nanoTime}. A replay that starts meanwhile ends this.
+   */
+  public Withdrawn withdraw(long deadline) {
+    record Page(List<String> flows, Withdrawn done) {}
+    var total = Withdrawn.NOTHING;
+    var last = "";
+    do {
+      var before = last;
+      var page =
+          database.writeReadCommitted(tx -> {
+            var rows = lock.apply(tx).replayPage();
+            List<String> flows =
+                ReplayTable.find(tx, id).isEmpty() ? rows.replayedFlows(before) : List.of();
+            return new Page(flows, flows.isEmpty() ? Withdrawn.NOTHING : rows.withdraw(flows));
+          });
+      if (page.flows.isEmpty()) {
+        return total;
+      }
+      total = total.plus(page.done);
+      last = page.flows.getLast();
+    } while (System.nanoTime() - deadline < 0);
+    return total.plus(Withdrawn.UNFINISHED);
+  }
+
   private SqlReplayEvents events(Snapshot view) {
     return new SqlReplayEvents(
         view,
-        id,
+        subscription,
         SubscriptionFeedTable.find(view, id)
             .map(SubscriptionFeedTable.Feed::position)
             .orElse(start));

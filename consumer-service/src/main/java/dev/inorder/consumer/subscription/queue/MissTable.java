@@ -42,6 +42,13 @@ final class MissTable {
   private static final String OF_CAUSE =
       "SELECT flow_id, first_seq, last_seq FROM subscription_miss WHERE subscription = ? AND cause = ? ORDER BY flow_id, last_seq LIMIT (SELECT ?)";
 
+  private static final String NOTE_CAUSES =
+      """
+      UPDATE subscription_event AS own SET earlier_state = miss.cause FROM (
+        SELECT flow_id, last_seq, cause FROM subscription_miss WHERE subscription = ?1 AND flow_id IN (?2) AND first_seq = last_seq
+      ) AS miss WHERE subscription = ?1 AND own.flow_id IN (?2) AND own.flow_id = miss.flow_id AND seq = last_seq AND earlier_state IS NOT NULL\
+      """;
+
   private static final String DELETE_QUEUED =
       """
       DELETE FROM subscription_miss AS own WHERE subscription = ?1 AND flow_id IN (?2) AND first_seq = last_seq
@@ -122,8 +129,12 @@ final class MissTable {
         .toList();
   }
 
-  /** Deletes the misses of some flows whose events are now in the queue. */
+  /**
+   * Deletes the misses of some flows whose events are now in the queue. The rows that a replay has
+   * added keep the cause, in case it is cancelled.
+   */
   static void deleteQueued(Transaction tx, long id, Collection<String> flows) {
+    tx.defer(NOTE_CAUSES, id, flows);
     tx.defer(DELETE_QUEUED, id, flows);
   }
 

@@ -8,6 +8,7 @@ import dev.inorder.consumer.store.LostSubscriptionStore;
 import dev.inorder.consumer.store.OperatorActionTable;
 import dev.inorder.consumer.store.SourceTable;
 import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.definition.SkipTable;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.queue.Backlog.Failure;
@@ -305,15 +306,21 @@ public final class QueueStore {
       if (failure.isEmpty() || action.request().isDryRun()) {
         return failure;
       }
+      long seq = failure.get().seq();
+      boolean isHistory =
+          SubscriptionEventTable.isHistory(tx, subscription.id(), action.flow(), seq);
       if (!change.test(tx, failure.get())) {
         return Optional.empty();
       }
-      var step = Optional.of(new FlowSeq(action.flow(), failure.get().seq()));
+      var step = Optional.of(new FlowSeq(action.flow(), seq));
       OperatorActionTable.add(
           tx,
           new OperatorActionTable.OnSubscription(
-              what, subscription.name(), step, action.request().by()),
+              what, subscription.id(), subscription.name(), step, action.request().by()),
           clock.instant());
+      if (what == What.SKIP && isHistory) {
+        new SkipTable(subscription).markHistory(tx, action.flow(), seq);
+      }
       return failure;
     });
   }

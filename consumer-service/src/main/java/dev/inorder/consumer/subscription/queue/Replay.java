@@ -1,6 +1,7 @@
 package dev.inorder.consumer.subscription.queue;
 
 import dev.inorder.event.FlowId;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -8,21 +9,44 @@ import java.util.Optional;
  * The stored events that an operator wants queued again.
  *
  * @param kinds some or all of the subscription's kinds
+ * @param times when they were applied, in milliseconds since 1970; an unknown time counts as 0
  */
-public record Replay(Optional<FlowId> flow, List<String> kinds, boolean isOnlyMissed) {
+public record Replay(
+    Optional<FlowId> flow, List<String> kinds, Only only, Range seqs, Range times) {
+  /** The state that the events must have. */
+  public enum Only {
+    ANY,
+    MISSED,
+    SKIPPED
+  }
+
+  /** Both ends are included. */
+  public record Range(long first, long last) {
+    public static final Range ALL = new Range(0, Long.MAX_VALUE);
+
+    boolean contains(long value) {
+      return first <= value && value <= last;
+    }
+  }
+
   /**
    * What a replay would do.
    *
+   * @param waiting those of the events that are in the queue already
+   * @param repeated an upper bound for those that were handled
    * @param late those of the events that precede the event which their flow handled last
    * @param notStored an upper bound for the requested events that are deleted
    * @param isComplete false if counting stopped at its limit
    */
-  public record Plan(long events, long late, long notStored, boolean isComplete) {
-    public static final Plan NOTHING = new Plan(0, 0, 0, true);
+  public record Plan(
+      long events, long waiting, long repeated, long late, long notStored, boolean isComplete) {
+    public static final Plan NOTHING = new Plan(0, 0, 0, 0, 0, true);
 
     public Plan plus(Plan other) {
       return new Plan(
           events + other.events,
+          waiting + other.waiting,
+          repeated + other.repeated,
           late + other.late,
           notStored + other.notStored,
           isComplete && other.isComplete);
@@ -33,10 +57,54 @@ public record Replay(Optional<FlowId> flow, List<String> kinds, boolean isOnlyMi
     }
   }
 
+  /**
+   * What cancelling has done so far.
+   *
+   * @param wasQueueing whether it has stopped a replay that was still queueing
+   * @param events how many it has taken out of the queue
+   * @param missed those of them that count as missed again
+   * @param skipped those of them that count as skipped again
+   * @param isComplete false if some are left, because time ran out or a worker holds their flow
+   */
+  public record Withdrawn(
+      boolean wasQueueing, long events, long missed, long skipped, boolean isComplete) {
+    public static final Withdrawn NOTHING = new Withdrawn(false, 0, 0, 0, true);
+    static final Withdrawn UNFINISHED = new Withdrawn(false, 0, 0, 0, false);
+
+    public Withdrawn plus(Withdrawn other) {
+      return new Withdrawn(
+          wasQueueing || other.wasQueueing,
+          events + other.events,
+          missed + other.missed,
+          skipped + other.skipped,
+          isComplete && other.isComplete);
+    }
+
+    public boolean isEmpty() {
+      return equals(NOTHING);
+    }
+  }
+
+  /** Whether it has a filter that release 0.4 does not know. */
+  public boolean hasNewFilter() {
+    return only == Only.SKIPPED || !seqs.equals(Range.ALL) || !times.equals(Range.ALL);
+  }
+
   /** The selection in words, for the audit log. */
   public String describe() {
-    return (isOnlyMissed ? "missed events of " : "events of ")
+    var state =
+        switch (only) {
+          case ANY -> "";
+          case MISSED -> "missed ";
+          case SKIPPED -> "skipped ";
+        };
+    return state
+        + "events of "
         + String.join(" ", kinds)
-        + flow.map(id -> " in flow " + id).orElse("");
+        + flow.map(id -> " in flow " + id).orElse("")
+        + (seqs.first > 0 ? " from seq " + seqs.first : "")
+        + (seqs.last < Long.MAX_VALUE ? " up to seq " + seqs.last : "")
+        + (times.first > 0 ? " since " + Instant.ofEpochMilli(times.first) : "")
+        + (times.last < Long.MAX_VALUE ? " until " + Instant.ofEpochMilli(times.last + 1) : "");
   }
 }

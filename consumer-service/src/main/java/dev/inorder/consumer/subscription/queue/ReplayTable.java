@@ -1,6 +1,7 @@
 package dev.inorder.consumer.subscription.queue;
 
 import dev.inorder.event.FlowId;
+import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import java.util.List;
@@ -8,12 +9,23 @@ import java.util.Optional;
 
 /** The table {@code subscription_replay} has the replays that are still queueing. */
 final class ReplayTable {
+  /**
+   * Release 0.4 would ignore the newer filters. With them, {@code only_flow} begins with this, so
+   * that it is no flow ID and that release fails instead.
+   */
+  private static final String UNREADABLE_IN_0_4 = "\t";
+
   private static final String FIND =
-      "SELECT only_flow, kinds, only_missed, flow_id, seq, events - queued FROM subscription_replay WHERE subscription = ?";
+      """
+      SELECT only_flow, kinds, only_missed, flow_id, seq, events - queued, only_skipped,
+        coalesce(first_seq, 0), coalesce(last_seq, ?2), coalesce(first_at, 0), coalesce(last_at, ?2)
+      FROM subscription_replay WHERE subscription = ?1\
+      """;
   private static final String ADD =
       """
-      INSERT INTO subscription_replay (subscription, only_flow, kinds, only_missed, flow_id, seq, events, queued)
-      VALUES (?, ?, ?, ?, ?, ?, ?, 0) ON CONFLICT DO NOTHING\
+      INSERT INTO subscription_replay (subscription, only_flow, kinds, only_missed, only_skipped,
+        first_seq, last_seq, first_at, last_at, flow_id, seq, events, queued)
+      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0) ON CONFLICT DO NOTHING\
       """;
   private static final String MOVE =
       "UPDATE subscription_replay SET flow_id = ?, seq = ?, queued = queued + ? WHERE subscription = ?";
@@ -31,27 +43,39 @@ final class ReplayTable {
   static Optional<Job> find(Snapshot view, long id) {
     return view.find(
         FIND,
-        row ->
-            new Job(
-                new Replay(
-                    row.optionalText(1).map(FlowId::new),
-                    List.of(row.text(2).split(" ", -1)),
-                    row.flag(3)),
-                row.text(4),
-                row.integer(5),
-                Math.max(1, row.integer(6))),
-        id);
+        row -> new Job(replay(row), row.text(4), row.integer(5), Math.max(1, row.integer(6))),
+        id,
+        Long.MAX_VALUE);
+  }
+
+  private static Replay replay(Row row) {
+    var only = row.flag(7) ? Replay.Only.SKIPPED : Replay.Only.ANY;
+    return new Replay(
+        row.optionalText(1)
+            .map(flow -> flow.replaceFirst("^" + UNREADABLE_IN_0_4, ""))
+            .filter(flow -> !flow.isEmpty())
+            .map(FlowId::new),
+        List.of(row.text(2).split(" ", -1)),
+        row.flag(3) ? Replay.Only.MISSED : only,
+        new Replay.Range(row.integer(8), row.integer(9)),
+        new Replay.Range(row.integer(10), row.integer(11)));
   }
 
   /** Returns false if the subscription already has a replay. */
   static boolean add(Transaction tx, long id, Job job) {
     var replay = job.replay;
+    var flow = replay.flow().map(FlowId::value);
     return tx.change(
             ADD,
             id,
-            replay.flow().map(FlowId::value),
+            replay.hasNewFilter() ? Optional.of(UNREADABLE_IN_0_4 + flow.orElse("")) : flow,
             String.join(" ", replay.kinds()),
-            replay.isOnlyMissed(),
+            replay.only() == Replay.Only.MISSED,
+            replay.only() == Replay.Only.SKIPPED,
+            replay.seqs().first(),
+            replay.seqs().last(),
+            replay.times().first(),
+            replay.times().last(),
             job.flow,
             job.seq,
             job.left)

@@ -4,6 +4,7 @@ import dev.inorder.consumer.store.KindChangeTable;
 import dev.inorder.consumer.store.LostSubscriptionTable;
 import dev.inorder.consumer.store.RestoredTypeTable;
 import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.definition.SkipTable;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.QueueStore.Feed;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.AppliedEvent;
@@ -60,6 +61,7 @@ record SqlQueueFiller(
         tx,
         subscription.id(),
         hasReturned ? lostAfter().map(changed::rolledBackTo).orElse(changed) : changed);
+    new SkipTable(subscription).keepOverRename(tx);
     SubscriptionFeedTable.setKinds(
         tx,
         subscription.id(),
@@ -93,12 +95,23 @@ record SqlQueueFiller(
     }
     var replay = ReplayTable.find(tx, subscription.id());
     if (replay.isPresent()) {
-      return new SqlReplayPage(tx, subscription.id(), now).queue(replay.get(), feed.position());
+      return replayPage().queue(replay.get(), feed.position());
     }
     if (!history.hasRemovedKindAfter(feed.position())) {
       SubscriptionFeedTable.setHasWork(tx, subscription.id(), false);
     }
     return next(history::at, end);
+  }
+
+  SqlReplayPage replayPage() {
+    return new SqlReplayPage(tx, subscription, now);
+  }
+
+  /** Queues a small replay whole. Returns false, and queues nothing, if it has to wait its turn. */
+  boolean replayAtOnce(Replay replay) {
+    return ReplayTable.find(tx, subscription.id()).isEmpty()
+        && KindHistoryTable.find(tx, subscription.id()).absences().isEmpty()
+        && replayPage().queueWhole(replay, feed.position());
   }
 
   /** Does nothing unless the source has recorded the same kinds, because they may be outdated. */

@@ -1,6 +1,8 @@
 package dev.inorder.consumer.subscription.queue;
 
 import dev.inorder.consumer.subscription.definition.KindPatterns;
+import dev.inorder.consumer.subscription.definition.SkipTable;
+import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.ReplayTable.Job;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.AppliedEvent;
 import dev.inorder.event.FlowId;
@@ -17,39 +19,52 @@ import java.util.function.ToLongFunction;
  * @param read the position up to which the subscription has read the effects. Later ones reach it
  *     anyway.
  */
-record SqlReplayEvents(Snapshot view, long id, long read) {
+record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
   /**
    * An effect that cannot be replayed has an empty kind. Of a flow that is being erased, only the
    * erasure can be.
    */
   private static final String CANDIDATES =
       """
-      SELECT position, flow_id, seq, CASE WHEN position <= ?2 AND %s
+      SELECT position, flow_id, seq, CASE WHEN position <= ?4 AND %s
         AND seq >= coalesce((SELECT seq FROM erasure WHERE flow_id = effect.flow_id), 0) THEN kind ELSE '' END,
-        (SELECT seq FROM subscription_cursor WHERE subscription = ?1 AND flow_id = effect.flow_id ORDER BY seq DESC LIMIT 1) AS handled
-      FROM (%%s LIMIT (SELECT ?6)) AS effect ORDER BY flow_id DESC, seq DESC\
+        (SELECT seq FROM subscription_cursor WHERE subscription = ?1 AND flow_id = effect.flow_id ORDER BY seq DESC LIMIT 1) AS handled, at,
+        (SELECT 1 FROM subscription_event WHERE subscription = ?1 AND flow_id = effect.flow_id AND seq = effect.seq),
+        coalesce((SELECT 1 FROM subscription_miss WHERE subscription = ?1 AND flow_id = effect.flow_id AND last_seq = effect.seq),
+          (SELECT 1 FROM %s AND flow_id = effect.flow_id AND seq = effect.seq))
+      FROM (%%s LIMIT (SELECT ?8)) AS effect ORDER BY flow_id DESC, seq DESC\
       """
-          .formatted(SubscriptionFeedTable.IS_HANDED_ON);
+          .formatted(SubscriptionFeedTable.IS_HANDED_ON, SkipTable.OPEN);
 
   private static final String ALL =
       CANDIDATES.formatted(
-          "SELECT * FROM effect WHERE flow_id >= ?3 AND (flow_id, seq) <= (?4, ?5) ORDER BY flow_id DESC, seq DESC");
+          "SELECT * FROM effect WHERE flow_id >= ?5 AND (flow_id, seq) <= (?6, ?7) ORDER BY flow_id DESC, seq DESC");
 
   private static final String MISSED =
       CANDIDATES.formatted(
           """
           SELECT effect.* FROM subscription_miss AS miss CROSS JOIN effect
-          WHERE subscription = ?1 AND cause IN ('kind_absent', 'stray_response') AND miss.flow_id >= ?3 AND (miss.flow_id, last_seq) <= (?4, ?5)
+          WHERE subscription = ?1 AND cause IN ('kind_absent', 'stray_response') AND miss.flow_id >= ?5 AND (miss.flow_id, last_seq) <= (?6, ?7)
             AND position = (SELECT position FROM effect WHERE flow_id = miss.flow_id AND seq = miss.last_seq)
           ORDER BY miss.flow_id DESC, last_seq DESC\
           """);
+
+  private static final String SKIPPED =
+      CANDIDATES.formatted(
+          """
+          SELECT effect.* FROM (SELECT flow_id, seq FROM %s) AS skip CROSS JOIN effect
+          WHERE skip.flow_id >= ?5 AND (skip.flow_id, skip.seq) <= (?6, ?7)
+            AND position = (SELECT position FROM effect WHERE flow_id = skip.flow_id AND seq = skip.seq)
+          ORDER BY skip.flow_id DESC, skip.seq DESC\
+          """
+              .formatted(SkipTable.OPEN));
 
   private static final int COUNTED_AT_ONCE = 10_000;
 
   private static final String DELETED =
       """
-      SELECT type, count(*), CAST(sum(base_seq) AS bigint) FROM (
-        SELECT type, base_seq FROM projection WHERE flow_id BETWEEN ? AND ? AND base_position IS NOT NULL LIMIT (SELECT ?)
+      SELECT type, count(*), CAST(sum(CASE WHEN base_seq > ?5 THEN ?5 - ?4 WHEN base_seq > ?4 THEN base_seq - ?4 ELSE 0 END) AS bigint) FROM (
+        SELECT type, base_seq FROM projection WHERE flow_id BETWEEN ?1 AND ?2 AND base_position IS NOT NULL LIMIT (SELECT ?3)
       ) AS flow GROUP BY type\
       """;
 
@@ -67,7 +82,25 @@ record SqlReplayEvents(Snapshot view, long id, long read) {
   private static final String FIRST_POSITION = "SELECT min(position) FROM effect";
   private static final String LAST_FLOW = "SELECT coalesce(max(flow_id), '') FROM projection";
 
-  private record Candidate(AppliedEvent event, long handledSeq) {}
+  /**
+   * An effect that a replay has come to.
+   *
+   * @param handledSeq its flow's cursor, or 0
+   * @param isUnhandled whether it is missed or skipped
+   */
+  record Candidate(
+      AppliedEvent event, long handledSeq, long appliedAt, boolean isWaiting, boolean isUnhandled) {
+    String flow() {
+      return event.flow();
+    }
+
+    boolean isWantedBy(Replay replay) {
+      return !event.kind().isEmpty()
+          && KindPatterns.covers(replay.kinds(), event.kind())
+          && replay.seqs().contains(event.seq())
+          && replay.times().contains(appliedAt);
+    }
+  }
 
   private record DeletedCount(Optional<String> type, long flows, long events) {}
 
@@ -87,11 +120,6 @@ record SqlReplayEvents(Snapshot view, long id, long read) {
         Long::longValue);
   }
 
-  /** The next effects, whatever their kinds. */
-  List<AppliedEvent> next(Job job, int limit) {
-    return candidates(job, limit).stream().map(Candidate::event).toList();
-  }
-
   /** An upper bound for the events of any replay. */
   long stored() {
     return read + 1 - view.one(FIRST_POSITION, row -> row.integer(1));
@@ -100,11 +128,13 @@ record SqlReplayEvents(Snapshot view, long id, long read) {
   Replay.Plan plan(Replay replay, long deadline) {
     var job = start(replay, 0);
     var plan =
-        replay.isOnlyMissed()
-            ? notStored(MissTable.count(view, id, replay.flow()), true)
-            : deleted(job);
+        switch (replay.only()) {
+          case ANY -> deleted(job);
+          case MISSED -> notStored(MissTable.count(view, subscription.id(), replay.flow()), true);
+          case SKIPPED -> notStored(new SkipTable(subscription).count(view, replay.flow()), true);
+        };
     for (int counted = COUNTED_AT_ONCE; ; counted += COUNTED_AT_ONCE) {
-      var page = candidates(job, COUNTED_AT_ONCE + 1);
+      var page = next(job, COUNTED_AT_ONCE + 1);
       plan =
           page.stream()
               .limit(COUNTED_AT_ONCE)
@@ -118,22 +148,27 @@ record SqlReplayEvents(Snapshot view, long id, long read) {
     }
   }
 
-  static boolean isWanted(Replay replay, String kind) {
-    return !kind.isEmpty() && KindPatterns.covers(replay.kinds(), kind);
-  }
-
-  /** What one effect adds to a plan. Every miss counts as deleted until its event is found. */
+  /**
+   * What one effect adds to a plan. Every miss or skip counts as deleted until its event is found.
+   */
   private static Replay.Plan share(Replay replay, Candidate candidate) {
     var event = candidate.event;
     if (event.kind().endsWith("@base")) {
-      return notStored(hasType(replay, new Kind(event.kind()).type()) ? event.seq() : 0, true);
+      long deleted = Math.max(0, Math.min(event.seq(), replay.seqs().last()) - seqsBefore(replay));
+      return notStored(hasType(replay, new Kind(event.kind()).type()) ? deleted : 0, true);
     }
-    int events = isWanted(replay, event.kind()) ? 1 : 0;
+    int events = candidate.isWantedBy(replay) ? 1 : 0;
     return new Replay.Plan(
         events,
+        candidate.isWaiting ? events : 0,
+        candidate.isWaiting || candidate.isUnhandled ? 0 : events,
         event.seq() < candidate.handledSeq ? events : 0,
-        replay.isOnlyMissed() && !event.kind().isEmpty() ? -1 : 0,
+        replay.only() != Replay.Only.ANY && !event.kind().isEmpty() ? -1 : 0,
         true);
+  }
+
+  private static long seqsBefore(Replay replay) {
+    return Math.max(0, replay.seqs().first() - 1);
   }
 
   /** Counts what this consumer has deleted. */
@@ -144,35 +179,40 @@ record SqlReplayEvents(Snapshot view, long id, long read) {
             row -> new DeletedCount(row.optionalText(1), row.integer(2), row.integer(3)),
             firstFlow(job),
             job.flow(),
-            Backlog.COUNTED_UP_TO + 1);
+            Backlog.COUNTED_UP_TO + 1,
+            seqsBefore(job.replay()),
+            job.replay().seqs().last());
     return notStored(
         sum(counts, each -> hasType(job.replay(), each.type) ? each.events : 0),
         sum(counts, DeletedCount::flows) <= Backlog.COUNTED_UP_TO);
   }
 
   private static Replay.Plan notStored(long events, boolean isComplete) {
-    return new Replay.Plan(0, 0, events, isComplete);
+    return new Replay.Plan(0, 0, 0, 0, events, isComplete);
   }
 
   private static boolean hasType(Replay replay, Optional<String> type) {
     return !KindPatterns.intersection(replay.kinds(), KindPatterns.ofType(type)).isEmpty();
   }
 
-  private List<Candidate> candidates(Job job, int limit) {
+  /** The next effects, whether or not the filters by kind, seq and time want them. */
+  List<Candidate> next(Job job, int limit) {
     // Without statistics, as after a restore, PostgreSQL would sort all effects for each page.
     view.followIndexes();
     return view.list(
-        job.replay().isOnlyMissed() ? MISSED : ALL,
+        switch (job.replay().only()) {
+          case ANY -> ALL;
+          case MISSED -> MISSED;
+          case SKIPPED -> SKIPPED;
+        },
         row ->
             new Candidate(
                 new AppliedEvent(row.integer(1), row.text(2), row.integer(3), row.text(4)),
-                row.integer(5)),
-        id,
-        read,
-        firstFlow(job),
-        job.flow(),
-        job.seq(),
-        limit);
+                row.integer(5),
+                row.integer(6),
+                row.integer(7) == 1,
+                row.integer(8) == 1),
+        new SkipTable(subscription).arguments(read, firstFlow(job), job.flow(), job.seq(), limit));
   }
 
   private static String firstFlow(Job job) {

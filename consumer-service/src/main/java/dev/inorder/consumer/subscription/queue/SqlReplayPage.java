@@ -1,28 +1,40 @@
 package dev.inorder.consumer.subscription.queue;
 
+import dev.inorder.consumer.model.InboxEntry.FlowSeq;
+import dev.inorder.consumer.subscription.definition.SkipTable;
+import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.QueueStore.Feed;
+import dev.inorder.consumer.subscription.queue.Replay.Withdrawn;
 import dev.inorder.consumer.subscription.queue.SqlQueueFiller.Filled;
+import dev.inorder.consumer.subscription.queue.SqlReplayEvents.Candidate;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.AppliedEvent;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.Word;
 import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Dialect.TextArray;
+import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Queues one page of a replay beside live workers. A flow's events are queued from its last to its
- * first, and none is ready until the first is there. So a flow that spans pages keeps its order,
- * also over a crash.
+ * Queues one page of a replay beside live workers, or takes one back. A flow's events are queued
+ * from its last to its first, and none is ready until the first is there. So a flow that spans
+ * pages keeps its order, also over a crash.
  */
-record SqlReplayPage(Transaction tx, long id, Instant now) {
+final class SqlReplayPage {
   private static final int PAGE = 1_000;
+
+  /** How many effects a replay may search, and still be queued by its request. */
+  private static final int AT_ONCE = 10_000;
 
   private static final String FIRST_ROWS =
       """
@@ -59,17 +71,26 @@ record SqlReplayPage(Transaction tx, long id, Instant now) {
           + OF_FIRST_ROW
           + " AND ready = 0 AND retry_at IS NULL";
 
-  /** An event is history unless the subscription has missed its first delivery. */
+  private static final String IS_WITHHELD =
+      "SELECT 1 FROM subscription_event" + OF_FIRST_ROW + " AND ready = 0 AND retry_at IS NULL";
+
+  /** An event is history unless the subscription has missed its first delivery, or skipped it. */
   private static final Sql ADD =
       Sql.on(
           """
-          INSERT INTO subscription_event (subscription, flow_id, seq, position, ready, replayed_at, is_history)
-          SELECT *, coalesce((
+          INSERT INTO subscription_event (earlier_state, subscription, earlier_cursor, flow_id, seq, position, ready, replayed_at, is_history)
+          SELECT 'passed', *, coalesce((
             SELECT is_history FROM subscription_miss WHERE subscription = own AND flow_id = flow AND last_seq = number
           ), 1) FROM %1$s WHERE true ON CONFLICT DO NOTHING\
           """,
-          "(SELECT ? AS own, ? AS flow, ? AS number, ?, ?, ?)",
-          "unnest(?1::bigint[], ?2::text[], ?3::bigint[], ?4::bigint[], ?5::bigint[], ?6::bigint[]) AS given (own, flow, number)");
+          "(SELECT ? AS own, ?, ? AS flow, ? AS number, ?, ?, ?)",
+          "unnest(?1::bigint[], ?2::bigint[], ?3::text[], ?4::bigint[], ?5::bigint[], ?6::bigint[], ?7::bigint[]) AS given (own, handled, flow, number)");
+
+  private static final String NOTE_SKIP =
+      """
+      UPDATE subscription_event SET earlier_state = 'skipped', is_history = ?
+      WHERE subscription = ? AND flow_id = ? AND seq = ? AND earlier_state IS NOT NULL\
+      """;
 
   /** Workers ignore a predecessor at or below the cursor, so two of them could take one flow. */
   private static final String DROP_CURSORS =
@@ -78,6 +99,52 @@ record SqlReplayPage(Transaction tx, long id, Instant now) {
         AND seq >= (SELECT seq FROM subscription_event WHERE subscription = ?1 AND flow_id = own.flow_id ORDER BY seq LIMIT 1)\
       """;
 
+  /** A row without {@code earlier_state} was waiting anyway, or release 0.4 has queued it. */
+  private static final String REPLAYED =
+      " FROM subscription_event WHERE subscription = ?1 AND earlier_state IS NOT NULL AND flow_id ";
+
+  private static final String LAST_FLOWS =
+      "SELECT flow_id" + REPLAYED + "> ?2 ORDER BY flow_id DESC LIMIT (SELECT ?3)";
+  private static final String EARLIER_FLOWS =
+      "SELECT flow_id" + REPLAYED + "< ?2 ORDER BY flow_id DESC LIMIT (SELECT ?3)";
+  private static final String UNHANDLED =
+      "SELECT flow_id, seq, earlier_state, is_history"
+          + REPLAYED
+          + "IN (?2) AND earlier_state <> 'passed'";
+  private static final String EARLIER_CURSORS =
+      "SELECT flow_id, max(earlier_cursor)"
+          + REPLAYED
+          + "IN (?2) AND earlier_cursor > 0 GROUP BY flow_id";
+  private static final String REMOVE = "DELETE" + REPLAYED + "IN (?2)";
+
+  /** A flow that has a cursor has either kept it, or handled a replayed event since. */
+  private static final String RESTORE_CURSOR =
+      """
+      INSERT INTO subscription_cursor (subscription, flow_id, seq) SELECT ?1, ?2, ?3
+      WHERE (SELECT seq FROM subscription_cursor WHERE subscription = ?1 AND flow_id = ?2 ORDER BY seq DESC LIMIT 1) IS NULL
+        AND (SELECT seq FROM subscription_event WHERE subscription = ?1 AND flow_id = ?2 AND seq <= ?3 ORDER BY seq LIMIT 1) IS NULL\
+      """;
+
+  private static final String COUNT_REPLAYED =
+      """
+      SELECT count(*), sum(CASE WHEN earlier_state IN ('passed', 'skipped') THEN 0 ELSE 1 END), sum(CASE earlier_state WHEN 'skipped' THEN 1 ELSE 0 END)
+      FROM (SELECT earlier_state%s> '' LIMIT (SELECT ?2)) AS replayed\
+      """
+          .formatted(REPLAYED);
+
+  private final Transaction tx;
+  private final Subscription subscription;
+  private final long id;
+  private final Instant now;
+
+  /** The transaction has locked the subscription's row in {@code subscription_feed}. */
+  SqlReplayPage(Transaction tx, Subscription subscription, Instant now) {
+    this.tx = tx;
+    this.subscription = subscription;
+    this.id = subscription.id();
+    this.now = now;
+  }
+
   /** Queues the next page, or its part before a flow that a worker holds. */
   Filled queue(ReplayTable.Job job, long read) {
     // A worker may hold the flow for long, so each retry has to be cheap.
@@ -85,36 +152,134 @@ record SqlReplayPage(Transaction tx, long id, Instant now) {
       return new Filled(Feed.AWAITING_WORKER, false);
     }
     tx.lock("deletion");
-    var found = new SqlReplayEvents(tx, id, read).next(job, PAGE + 1);
-    Predicate<AppliedEvent> isWanted =
-        event -> SqlReplayEvents.isWanted(job.replay(), event.kind());
-    var firstRows = firstRows(found.stream().filter(isWanted).map(AppliedEvent::flow));
+    var found = new SqlReplayEvents(tx, subscription, read).next(job, PAGE + 1);
+    Predicate<Candidate> isWanted = each -> each.isWantedBy(job.replay());
+    var firstRows = firstRows(found.stream().filter(isWanted).map(Candidate::flow));
     var postponed = lock(firstRows);
     if (found.size() > PAGE && !found.getFirst().flow().equals(found.getLast().flow())) {
       postponed.add(found.getLast().flow());
     }
     var page =
         found.stream().limit(PAGE).takeWhile(event -> !postponed.contains(event.flow())).toList();
-    var next = found.stream().skip(page.size()).findFirst();
+    var next = found.stream().skip(page.size()).findFirst().map(Candidate::event);
     var events = page.stream().filter(isWanted).toList();
 
     var unfinished = next.map(AppliedEvent::flow).orElse("");
-    var held =
-        events.stream().map(AppliedEvent::flow).distinct().filter(firstRows::containsKey).toList();
-    onFirstRows(HOLD, held.stream());
-    add(events, flow -> !firstRows.containsKey(flow) && !flow.equals(unfinished));
-    onFirstRows(
-        RELEASE,
-        Stream.concat(held.stream(), Stream.of(job.flow()))
-            .filter(flow -> !flow.equals(unfinished)));
-    if (tx.dialect() == Dialect.POSTGRES) {
-      SubscriptionEventTable.lowerBound(tx, id);
-    }
+    insert(events, firstRows.keySet(), unfinished);
+    onFirstRows(RELEASE, Stream.of(job.flow()).filter(flow -> !flow.equals(unfinished)));
 
     next.ifPresentOrElse(
         event -> ReplayTable.move(tx, id, event.flow(), event.seq(), events.size()),
         () -> ReplayTable.delete(tx, id));
     return new Filled(Feed.BEHIND, true);
+  }
+
+  /** Queues all of a replay, unless it is large or a worker holds one of its flows. */
+  boolean queueWhole(Replay replay, long read) {
+    tx.lock("deletion");
+    var stored = new SqlReplayEvents(tx, subscription, read);
+    var found = stored.next(stored.start(replay, 0), AT_ONCE + 1);
+    if (found.size() > AT_ONCE) {
+      return false;
+    }
+    var events = found.stream().filter(each -> each.isWantedBy(replay)).toList();
+    var firstRows = firstRows(events.stream().map(Candidate::flow));
+    if (!lock(firstRows).isEmpty()) {
+      return false;
+    }
+    insert(events, firstRows.keySet(), "");
+    return true;
+  }
+
+  /** Counts what cancelling would take out of the queue. */
+  static Withdrawn count(Snapshot view, long id) {
+    boolean isQueueing = ReplayTable.find(view, id).isPresent();
+    return view.one(
+        COUNT_REPLAYED,
+        row -> new Withdrawn(isQueueing, row.integer(1), row.integer(2), row.integer(3), true),
+        id,
+        Backlog.COUNTED_UP_TO);
+  }
+
+  /**
+   * Ends the queueing. The flow that it had begun is taken back at once, or it would stay withheld.
+   */
+  Withdrawn stop() {
+    var job = ReplayTable.find(tx, id);
+    if (job.isEmpty()) {
+      return Withdrawn.NOTHING;
+    }
+    var begun = withdraw(List.of(job.get().flow()));
+    // A worker with an older snapshot can lock a withheld row without taking it.
+    if (!begun.isComplete() && tx.exists(IS_WITHHELD, id, job.get().flow())) {
+      return begun;
+    }
+    ReplayTable.delete(tx, id);
+    return new Withdrawn(true, begun.events(), begun.missed(), begun.skipped(), true);
+  }
+
+  /**
+   * The last flows with events from a replay, before one unless that is empty. A plan counts in the
+   * same order, so even an incomplete count notices a cancellation.
+   */
+  List<String> replayedFlows(String before) {
+    tx.followIndexes();
+    var sql = before.isEmpty() ? LAST_FLOWS : EARLIER_FLOWS;
+    return tx.list(sql, row -> row.text(1), id, before, PAGE).stream().distinct().toList();
+  }
+
+  /** Takes back what replays have queued in some flows, except in those that a worker holds. */
+  Withdrawn withdraw(List<String> wanted) {
+    tx.followIndexes();
+    var taken = lock(firstRows(wanted.stream()));
+    var flows = wanted.stream().filter(flow -> !taken.contains(flow)).toList();
+    List<Miss> misses = new ArrayList<>();
+    List<FlowSeq> skips = new ArrayList<>();
+    record Unhandled(String flow, long seq, Optional<Miss.Cause> cause, boolean isHistory) {}
+    for (var each :
+        tx.list(
+            UNHANDLED,
+            row ->
+                new Unhandled(
+                    row.text(1),
+                    row.integer(2),
+                    Word.parse(Miss.Cause.class, row.text(3)),
+                    row.flag(4)),
+            id,
+            flows)) {
+      each.cause.ifPresentOrElse(
+          cause -> misses.add(new Miss(cause, each.flow, each.seq, each.seq, each.isHistory)),
+          () -> skips.add(new FlowSeq(new FlowId(each.flow), each.seq)));
+    }
+    MissTable.add(tx, subscription, misses, now);
+    new SkipTable(subscription).restore(tx, skips);
+    var cursors =
+        tx.list(EARLIER_CURSORS, row -> List.of(id, row.text(1), row.integer(2)), id, flows);
+    int events = tx.change(REMOVE, id, flows);
+    tx.changeEach(RESTORE_CURSOR, cursors);
+    onFirstRows(RELEASE, flows.stream());
+    lowerBound();
+    return new Withdrawn(false, events, misses.size(), skips.size(), taken.isEmpty());
+  }
+
+  /**
+   * Puts events before and between those that wait.
+   *
+   * @param queued the flows that have rows, the first of which is locked
+   * @param unfinished the flow that stays withheld, because its earlier events follow
+   */
+  private void insert(List<Candidate> events, Set<String> queued, String unfinished) {
+    var held = events.stream().map(Candidate::flow).distinct().filter(queued::contains).toList();
+    onFirstRows(HOLD, held.stream());
+    add(events, flow -> !queued.contains(flow) && !flow.equals(unfinished));
+    onFirstRows(RELEASE, held.stream().filter(flow -> !flow.equals(unfinished)));
+    lowerBound();
+  }
+
+  private void lowerBound() {
+    if (tx.dialect() == Dialect.POSTGRES) {
+      SubscriptionEventTable.lowerBound(tx, id);
+    }
   }
 
   private Map<String, Long> firstRows(Stream<String> flows) {
@@ -145,14 +310,16 @@ record SqlReplayPage(Transaction tx, long id, Instant now) {
   /**
    * Adds the events. The first of a flow is ready if they are all that the flow has in the queue.
    */
-  private void add(List<AppliedEvent> events, Predicate<String> isWhole) {
+  private void add(List<Candidate> events, Predicate<String> isWhole) {
     Set<String> flows = new HashSet<>();
     List<List<?>> rows = new ArrayList<>();
-    for (var event : events.reversed()) {
+    for (var candidate : events.reversed()) {
+      var event = candidate.event();
       boolean isReady = flows.add(event.flow()) && isWhole.test(event.flow());
       rows.add(
           List.of(
               id,
+              candidate.handledSeq(),
               event.flow(),
               event.seq(),
               event.position(),
@@ -161,6 +328,9 @@ record SqlReplayPage(Transaction tx, long id, Instant now) {
     }
     tx.changeEach(ADD, rows);
     tx.defer(DROP_CURSORS, id, flows);
+    for (var skipped : new SkipTable(subscription).undoQueued(tx, flows, now)) {
+      tx.defer(NOTE_SKIP, skipped.isHistory(), id, skipped.flow().value(), skipped.seq());
+    }
     MissTable.deleteQueued(tx, id, flows);
   }
 

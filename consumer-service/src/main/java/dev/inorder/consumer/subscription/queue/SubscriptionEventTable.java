@@ -84,6 +84,9 @@ final class SubscriptionEventTable {
   private static final String ANY =
       "SELECT 1 FROM subscription_event WHERE subscription = ? ORDER BY flow_id LIMIT 1";
 
+  private static final String IS_HISTORY =
+      "SELECT 1 FROM subscription_event WHERE subscription = ? AND flow_id = ? AND seq = ? AND is_history = 1";
+
   private static final String COUNT_ROLLBACKS = "SELECT subscription_count_rollbacks(?)";
 
   /**
@@ -121,6 +124,10 @@ final class SubscriptionEventTable {
   /** Returns false if the event is gone. */
   static boolean retry(Transaction tx, long id, FlowId flow, long seq) {
     return tx.change(RETRY, id, flow.value(), seq) == 1;
+  }
+
+  static boolean isHistory(Snapshot view, long id, FlowId flow, long seq) {
+    return view.exists(IS_HISTORY, id, flow.value(), seq);
   }
 
   static void forgetFailures(Transaction tx, long id) {

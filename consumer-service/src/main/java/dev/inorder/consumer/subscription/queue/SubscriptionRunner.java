@@ -1,12 +1,12 @@
 package dev.inorder.consumer.subscription.queue;
 
+import dev.inorder.consumer.subscription.activity.SenderLeases;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.queue.QueueStore.Feed;
 import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
-import dev.inorder.consumer.subscription.queue.SubscriptionRunners.SenderLeases;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunners.Sources;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunners.SubscriptionEvent;
 import dev.inorder.event.Signature;
@@ -54,6 +54,14 @@ public final class SubscriptionRunner implements AutoCloseable {
   private volatile boolean isStopping;
   private volatile long activeAt = System.nanoTime();
   private long nextTick = System.nanoTime();
+
+  /** Whether it has taken the lease and not released it, even if that has expired. */
+  private boolean mayOwnLease;
+
+  /** The pause, and the flows in flight, that {@link #reportPause} has last reported. */
+  private Optional<Condition> reportedPause = Optional.empty();
+
+  private int reportedInFlight;
 
   /**
    * What all runners share.
@@ -170,8 +178,23 @@ public final class SubscriptionRunner implements AutoCloseable {
       sender.get().takeGone().ifPresent(this::pause);
       reportOutage(sender.get().outage());
       wait = Collections.min(List.of(wait, sender.get().send(queues)));
+      reportPause(sender.get());
     }
     return left.contains(Feed.BEHIND) || left.contains(Feed.REWOUND) ? Duration.ZERO : wait;
+  }
+
+  /** An operator waits for a pause to be seen and to become idle, so neither awaits a tick. */
+  private void reportPause(Sender own) {
+    var pause = subscription.pause();
+    if (pause.isEmpty() || !holdsLease()) {
+      return;
+    }
+    int inFlight = own.inFlight();
+    if (!pause.equals(reportedPause) || (inFlight == 0 && reportedInFlight > 0)) {
+      context.leases.take(subscription, inFlight);
+      reportedPause = pause;
+      reportedInFlight = inFlight;
+    }
   }
 
   private void recordDoubts(Sender own) {
@@ -227,25 +250,30 @@ public final class SubscriptionRunner implements AutoCloseable {
     }
     // Once the refusal is recorded, a replica whose settings allow the destination can take over.
     if (sender.get().isRefused() && subscription.outage().isPresent()) {
-      if (holdsLease()) {
+      if (mayOwnLease) {
         leaseEnd = System.nanoTime();
         context.leases.release(subscription);
+        mayOwnLease = false;
       }
       return;
     }
     long start = System.nanoTime();
-    if (context.leases.take(subscription)) {
+    if (context.leases.take(subscription, sender.get().inFlight())) {
       if (!holdsLease()) {
         // Another consumer may have sent the buffered events, or paused the subscription.
         changes.incrementAndGet();
         sender.get().setOutage(context.store.find(subscription.id()).flatMap(Subscription::outage));
       }
       leaseEnd = start + SenderLeases.LEASE.toNanos();
+      mayOwnLease = true;
       // Without an event to probe with, an outage could never end.
       if (sender.get().outage().isPresent()
           && !context.sources.each(queues, queue -> queue.isEmpty(subscription)).contains(false)) {
         sender.get().setOutage(Optional.empty());
       }
+    } else {
+      // The new owner sends these again. Recorded later, they could remove the rows of a replay.
+      queues.forEach(queue -> sender.get().recorded(queue, sender.get().finished(queue)));
     }
   }
 
@@ -334,6 +362,9 @@ public final class SubscriptionRunner implements AutoCloseable {
     List<Attempt> finished(QueueStore queue);
 
     void recorded(QueueStore queue, List<Attempt> attempts);
+
+    /** How many flows have events that were read, and whose attempts are not yet recorded. */
+    int inFlight();
 
     /**
      * Forgets events that were read and not yet sent, because the subscription may have changed. If

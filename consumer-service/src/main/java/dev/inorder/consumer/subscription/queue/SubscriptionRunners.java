@@ -163,20 +163,6 @@ public final class SubscriptionRunners implements AutoCloseable {
     }
   }
 
-  /** Decides which of the consumers on a database sends a subscription's events. */
-  public interface SenderLeases {
-    /** How long another consumer waits before it takes over from a dead one. */
-    Duration LEASE = Duration.ofSeconds(5);
-
-    /** For a consumer that has its database to itself. */
-    SenderLeases UNCONTESTED = ignored -> true;
-
-    /** Takes or renews the right to send for {@link #LEASE}, unless another consumer has it. */
-    boolean take(Subscription subscription);
-
-    default void release(Subscription subscription) {}
-  }
-
   /** What happens in the background, for logs and metrics. */
   public sealed interface SubscriptionEvent {
     /** These subscriptions exist now. */

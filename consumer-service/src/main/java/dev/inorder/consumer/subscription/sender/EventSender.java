@@ -302,6 +302,13 @@ final class EventSender implements Sender {
   }
 
   @Override
+  public int inFlight() {
+    try (var held = lock.hold()) {
+      return window.size();
+    }
+  }
+
+  @Override
   public void reset() {
     try (var held = lock.hold()) {
       window.dropWaiting();

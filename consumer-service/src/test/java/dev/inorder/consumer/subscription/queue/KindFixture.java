@@ -26,6 +26,27 @@ abstract class KindFixture extends SubscriptionFixture {
         .body();
   }
 
+  /** Stops a replay at the page that has this seq, until {@link #allowQueueing}. */
+  void failQueueingOfSeq(int seq) {
+    consumer
+        .tables()
+        .change(
+            engine == Engine.SQLITE
+                ? "CREATE TRIGGER fails BEFORE INSERT ON subscription_event WHEN NEW.seq = %d BEGIN SELECT RAISE(ABORT, 'test'); END"
+                    .formatted(seq)
+                : "ALTER TABLE subscription_event ADD CONSTRAINT fails CHECK (seq <> %d)"
+                    .formatted(seq));
+  }
+
+  void allowQueueing() {
+    consumer
+        .tables()
+        .change(
+            engine == Engine.SQLITE
+                ? "DROP TRIGGER fails"
+                : "ALTER TABLE subscription_event DROP CONSTRAINT fails");
+  }
+
   void markRestored(Tables tables) {
     tables.change(
         "UPDATE identity SET %s = 'restored'"

@@ -3,7 +3,6 @@ package dev.inorder.consumer.subscription.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.subscription.Receiver;
-import dev.inorder.consumer.subscription.SubscriptionFixture;
 import dev.inorder.fixtures.Engine;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -15,16 +14,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource("dev.inorder.fixtures.Engine#all")
 @Tag("proof")
-class ReplayTest extends SubscriptionFixture {
-  private final Engine engine;
-
+class ReplayTest extends KindFixture {
   ReplayTest(Engine engine) {
-    this.engine = engine;
-  }
-
-  @Override
-  public Engine engine() {
-    return engine;
+    super(engine);
   }
 
   @Test
@@ -72,13 +64,7 @@ class ReplayTest extends SubscriptionFixture {
     }
     receiver.respondWith(request -> request.seq() < 3 ? 204 : 422);
     subscribe("s", receiver.webhook(""));
-    boolean isSqlite = engine == Engine.SQLITE;
-    consumer
-        .tables()
-        .change(
-            isSqlite
-                ? "CREATE TRIGGER fails BEFORE INSERT ON subscription_event WHEN NEW.seq = 1 BEGIN SELECT RAISE(ABORT, 'test'); END"
-                : "ALTER TABLE subscription_event ADD CONSTRAINT fails CHECK (seq > 1)");
+    failQueueingOfSeq(1);
 
     act("s/replay", "");
 
@@ -88,12 +74,7 @@ class ReplayTest extends SubscriptionFixture {
     assertThat(consumer.tables().rows("SELECT seq FROM subscription_event WHERE ready = 1"))
         .isEmpty();
     restart();
-    consumer
-        .tables()
-        .change(
-            isSqlite
-                ? "DROP TRIGGER fails"
-                : "ALTER TABLE subscription_event DROP CONSTRAINT fails");
+    allowQueueing();
     eventually(() -> assertThat(receiver.steps()).startsWith("A1", "A2", "A3"));
     awaitStatus("s", "/lag", 1_198);
   }

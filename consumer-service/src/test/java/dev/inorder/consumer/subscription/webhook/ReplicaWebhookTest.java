@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -40,6 +41,51 @@ class ReplicaWebhookTest extends SubscriptionFixture {
     }
 
     assertThat(receiver.steps()).containsExactly("A1", "A2", "A3");
+  }
+
+  @Test
+  void pauseAtOneReplicaWaitsForTheRequestOfAnother() {
+    var mayRespond = new CountDownLatch(1);
+    receiver.behave((request, exchange) -> {
+      mayRespond.await();
+      exchange.sendResponseHeaders(204, -1);
+    });
+    subscribe("mail", receiver.webhook(",\"timeout_ms\":120000"));
+    apply(logged("A", 1), logged("A", 2));
+    eventually(() -> assertThat(receiver.steps()).containsExactly("A1"));
+    try (var ignored = consumer) {
+      start(InstantSource.system());
+
+      assertThat(act("mail/pause", "").path("idle").asText()).isEqualTo("false");
+      awaitStatus("mail", "/waiting_for/0/flows", 1);
+      mayRespond.countDown();
+
+      awaitStatus("mail", "/idle", true);
+      assertThat(receiver.steps()).containsExactly("A1");
+    }
+  }
+
+  @Test
+  void requestsOfASilentOrLostReplicaCountUntilTheirTimeout() {
+    subscribe("mail", receiver.webhook(",\"timeout_ms\":120000"));
+    var tables = consumer.tables();
+    // Release 0.4 holds a lease without a report.
+    var lease = "UPDATE subscription SET lease_owner = 'old', lease_until = now() + interval '9 s'";
+    tables.change(lease);
+
+    assertThat(act("mail/pause", "").at("/waiting_for/0/left_ms").asLong()).isGreaterThan(100_000);
+    tables.change(lease + ", paused_at = paused_at - 125000");
+    assertThat(status("mail").path("idle").asBoolean()).isTrue();
+
+    tables.change("UPDATE subscription SET lease_until = now()");
+    act("mail/resume", "");
+    eventually(() ->
+        assertThat(tables.rows("SELECT lease_owner FROM subscription")).doesNotContain("old"));
+    act("mail/pause", "");
+    eventually(
+        () -> assertThat(status("mail").findValuesAsText("type")).containsExactly("timeout"));
+    tables.change("UPDATE subscription SET lost_lease_until = now() - interval '121 s'");
+    awaitStatus("mail", "/idle", true);
   }
 
   @Test

@@ -166,7 +166,7 @@ class OpenApiTest {
       statement.execute("BEGIN IMMEDIATE");
       statement.execute("UPDATE subscription_feed SET has_work = 0");
       statement.execute(
-          "REPLACE INTO subscription_replay SELECT id, NULL, 0, '*', '', 0, 1, 0 FROM subscription");
+          "REPLACE INTO subscription_replay (subscription, only_flow, only_missed, kinds, flow_id, seq, events, queued) SELECT id, NULL, 0, '*', '', 0, 1, 0 FROM subscription");
       statement.execute("COMMIT");
     }
   }

@@ -128,6 +128,33 @@ final class Operator {
     hold.release();
   }
 
+  /**
+   * Cancels a replay while the subscription is paused and idle. The oracle is told nothing, so no
+   * event may be repeated or lost.
+   */
+  void cancelReplay(Subscriber subscriber) {
+    var consumer = subscriber.inbox().consumer();
+    awaitCancelled(subscriber, Stage.signed("\"dry_run\":true"));
+    stage.applications().forEach(Application::burst);
+    stage.post(consumer.get(), subscriber.path("pause"), Stage.SIGNATURE);
+    stage
+        .await("the subscription is idle")
+        .until(
+            () -> consumer.get().get("/subscriptions/" + subscriber.name()),
+            reply -> reply.body().path("idle").asBoolean());
+    stage.post(consumer.get(), subscriber.path("replay"), Stage.SIGNATURE);
+    awaitCancelled(subscriber, Stage.SIGNATURE);
+    stage.post(consumer.get(), subscriber.path("resume"), Stage.SIGNATURE);
+  }
+
+  private void awaitCancelled(Subscriber subscriber, String request) {
+    stage
+        .await("no replayed event is queued")
+        .until(
+            () -> subscriber.inbox().consumer().get().post(subscriber.path("cancel"), request),
+            reply -> reply.body().path("result").asText().equals("unchanged"));
+  }
+
   /** Replays the misses that are stored, and acknowledges the others. Applications are stopped. */
   void replayMissed(Subscriber subscriber) throws SQLException {
     subscriber.awaitAccounted();

@@ -13,7 +13,11 @@ DECLARE
   place pg_catalog.name;
   setting pg_catalog.text;
 BEGIN
-  SELECT id, CASE WHEN paused_at IS NULL AND definition NOT LIKE '%"roles"%' AND definition NOT LIKE '%"webhook"%'
+  -- A pause waits for the holders of this lock. The row must still be current once the lock is held, which currtid2 tells at
+  -- every isolation level. Otherwise own is NULL, and nothing is taken.
+  SELECT CASE WHEN paused_at IS NULL AND pg_try_advisory_xact_lock_shared(tableoid::integer, hashint8(id))
+      AND (xmax = '0' OR currtid2('subscription', ctid) = ctid) THEN id END,
+    CASE WHEN paused_at IS NULL AND definition NOT LIKE '%"roles"%' AND definition NOT LIKE '%"webhook"%'
       AND max_events BETWEEN 1 AND 1000 THEN max_events::integer END,
     coalesce(subscription_planned_schemas(), subscription_other_schemas(false))
       || (SELECT ARRAY[NULL::name] FROM effect ORDER BY position DESC LIMIT 1)

@@ -1,0 +1,133 @@
+package dev.inorder.consumer.subscription.definition;
+
+import dev.inorder.consumer.model.InboxEntry.FlowSeq;
+import dev.inorder.consumer.store.SourceTable;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.Signature;
+import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Transaction;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * One subscription's skips in the table {@code act}. Release 0.4 records only the subscription's
+ * name, so such a skip counts if it is no older than the subscription.
+ */
+public record SkipTable(Subscription subscription) {
+  private static final String IS_OWN =
+      "act = 'skip' AND (subscription_id = ?1 OR subscription_id IS NULL AND subscription = ?2 AND at >= ?3)";
+
+  /** An event can be skipped again after a replay, and only its last skip counts. */
+  private static final String IS_LAST =
+      "%1$s AND position = (SELECT max(position) FROM act AS other WHERE flow_id = act.flow_id AND seq = act.seq AND %1$s)"
+          .formatted(IS_OWN);
+
+  /** The skips that no replay has undone. It needs the first three {@link #arguments}. */
+  public static final String OPEN = "act WHERE replayed_at IS NULL AND " + IS_LAST;
+
+  private static final String COUNT = "SELECT count(*) FROM " + OPEN;
+  private static final String COUNT_OF_FLOW = COUNT + " AND flow_id = ?4";
+  private static final String LIST =
+      """
+      SELECT position, flow_id, seq, (SELECT kind FROM effect WHERE flow_id = act.flow_id AND seq = act.seq), at, actor, reason
+      FROM %s AND %%s ORDER BY position DESC LIMIT ?5\
+      """
+          .formatted(OPEN);
+  private static final String LIST_BEFORE = LIST.formatted("position < ?4");
+  private static final String LIST_OF_FLOW = LIST.formatted("flow_id = ?4");
+
+  private static final String QUEUED =
+      "SELECT 1 FROM subscription_event WHERE subscription = ?1 AND flow_id = act.flow_id AND seq = act.seq";
+  private static final String FIND_QUEUED =
+      "SELECT flow_id, seq, is_history FROM %s AND flow_id IN (?4) AND (%s) = 1"
+          .formatted(OPEN, QUEUED);
+  private static final String SET_REPLAYED =
+      "UPDATE act SET replayed_at = CAST(?6 AS bigint) WHERE flow_id = ?4 AND seq = ?5 AND "
+          + IS_LAST;
+
+  private static final String MARK_HISTORY =
+      "UPDATE act SET is_history = 1 WHERE flow_id = ?4 AND seq = ?5 AND " + IS_LAST;
+
+  private static final String KEEP =
+      """
+      UPDATE act SET subscription_id = ?1 WHERE act = 'skip' AND replayed_at IS NULL AND subscription_id IS NULL AND at >= ?2
+        AND subscription = (SELECT subscription_name FROM subscription_feed WHERE subscription = ?1)\
+      """;
+
+  /** A skipped event that is queued again, and whether it was history when it was skipped. */
+  public record Undone(FlowId flow, long seq, boolean isHistory) {}
+
+  /** The arguments of a statement that contains {@link #OPEN}, whose own begin at 4. */
+  public Object[] arguments(Object... more) {
+    return Stream.concat(
+            Stream.of(
+                subscription.id(), subscription.name(), subscription.createdAt().toEpochMilli()),
+            Stream.of(more))
+        .toArray();
+  }
+
+  public long count(Snapshot view, Optional<FlowId> flow) {
+    return flow.isPresent()
+        ? view.one(COUNT_OF_FLOW, row -> row.integer(1), arguments(flow.get().value()))
+        : view.one(COUNT, row -> row.integer(1), arguments());
+  }
+
+  /** The latest skips before a position. */
+  public List<Skip> list(Snapshot view, long before, int limit) {
+    return skips(view, LIST_BEFORE, arguments(before, limit));
+  }
+
+  /** The latest skips in one flow. */
+  public List<Skip> list(Snapshot view, FlowId flow, int limit) {
+    return skips(view, LIST_OF_FLOW, arguments(flow.value(), limit));
+  }
+
+  /** Undoes the skips of some flows whose events are in the queue again, and returns those. */
+  public List<Undone> undoQueued(Transaction tx, Collection<String> flows, Instant now) {
+    var undone =
+        tx.list(
+            FIND_QUEUED,
+            row -> new Undone(new FlowId(row.text(1)), row.integer(2), row.flag(3)),
+            arguments(flows));
+    undone.forEach(each -> setReplayed(tx, each.flow, each.seq, Optional.of(now.toEpochMilli())));
+    return undone;
+  }
+
+  /** Notes that an event which was just skipped was being replayed as history. */
+  public void markHistory(Transaction tx, FlowId flow, long seq) {
+    tx.defer(MARK_HISTORY, arguments(flow.value(), seq));
+  }
+
+  /** Makes the skips of these events count again. */
+  public void restore(Transaction tx, List<FlowSeq> events) {
+    events.forEach(each -> setReplayed(tx, each.flow(), each.seq(), Optional.empty()));
+  }
+
+  /** Ties the skips of release 0.4 to the ID, before the source forgets the subscription's name. */
+  public void keepOverRename(Transaction tx) {
+    tx.defer(KEEP, subscription.id(), subscription.createdAt().toEpochMilli());
+  }
+
+  private void setReplayed(Transaction tx, FlowId flow, long seq, Optional<Long> at) {
+    tx.defer(SET_REPLAYED, arguments(flow.value(), seq, at));
+  }
+
+  private static List<Skip> skips(Snapshot view, String sql, Object... arguments) {
+    var source = SourceTable.label(view);
+    return view.list(
+        sql,
+        row ->
+            new Skip(
+                row.integer(1),
+                source,
+                new FlowId(row.text(2)),
+                row.integer(3),
+                row.optionalText(4),
+                row.time(5).orElseThrow(),
+                new Signature(row.text(6), row.text(7))),
+        arguments);
+  }
+}
