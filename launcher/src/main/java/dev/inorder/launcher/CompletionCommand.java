@@ -80,7 +80,18 @@ final class CompletionCommand implements Callable<Integer> {
       case "projection --progress" -> List.of("idle", "ready", "gap", "blocked");
       case "projection --state" -> List.copyOf(FlowShape.RESERVATION.states());
       case "subscriptions ACTION" ->
-          List.of("list", "show", "pause", "resume", "retry", "skip", "delete");
+          List.of(
+              "list",
+              "show",
+              "pause",
+              "resume",
+              "retry",
+              "skip",
+              "replay",
+              "cancel",
+              "rebuild",
+              "acknowledge",
+              "delete");
       case "readers ACTION" -> List.of("list", "show", "delete");
       case "restore producer|consumer|all" -> List.of("producer", "consumer", "all");
       case "listen --from" -> List.of("now", "beginning");

@@ -86,11 +86,23 @@ final class MissText {
   /** What an operator should know about a replay, besides its size. */
   static List<String> caveats(JsonNode plan) {
     List<String> lines = new ArrayList<>();
+    if (plan.path("repeated").asLong() > 0) {
+      lines.add(
+          "Events that were already handled take effect again: up to %,d."
+              .formatted(plan.path("repeated").asLong()));
+    }
     if (plan.path("after_later_events").asLong() > 0) {
       lines.add(
           "The handler gets %s after it has handled a later event of the same flow."
               .formatted(events(plan.path("after_later_events"))));
     }
+    lines.addAll(limits(plan));
+    return lines;
+  }
+
+  /** What a replay leaves out, and what its preview does. */
+  static List<String> limits(JsonNode plan) {
+    List<String> lines = new ArrayList<>();
     if (plan.path("not_stored").asLong() > 0) {
       lines.add(
           "No longer stored, and so not replayed: up to %s."
@@ -98,6 +110,20 @@ final class MissText {
     }
     if (!plan.path("counted_all").asBoolean()) {
       lines.add("Counting stopped at its limit, so the real numbers may be higher.");
+    }
+    return lines;
+  }
+
+  /** Describes the response to {@code cancel}, after its result. */
+  static List<String> cancelled(String result, String name, JsonNode response) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "%s%s taken out of the queue of subscription %s"
+            .formatted(result, events(response.path("events")), name));
+    for (var state : List.of("missed", "skipped")) {
+      if (response.path(state).asLong() > 0) {
+        lines.add("Listed as %s again: %s.".formatted(state, events(response.path(state))));
+      }
     }
     return lines;
   }

@@ -22,6 +22,7 @@ import java.util.Optional;
  */
 public record SubscriptionText(Terminal terminal, Optional<String> source, String connection) {
   private static final String INDENT = "  ";
+  private static final int SKIPS_SHOWN = 10;
 
   /** Only the commands for a named source say how to connect. */
   public static SubscriptionText of(Terminal terminal, Optional<String> source, Servers servers) {
@@ -58,6 +59,9 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
           "missed up to %s, which the action show lists"
               .formatted(MissText.events(subscription.path("missed"))));
     }
+    if (!subscription.path("idle").asBoolean(true)) {
+      notes.add("handlers may still be running");
+    }
     if (subscription.has("to_replay")) {
       notes.add("a replay has yet to queue " + MissText.events(subscription.path("to_replay")));
     }
@@ -89,6 +93,65 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
     return lines;
   }
 
+  /** The skipped events of one source, and the command that replays them. */
+  List<String> skipped(String name, List<JsonNode> skips) {
+    if (skips.isEmpty()) {
+      return List.of();
+    }
+    var table =
+        new Table(
+            Column.id("skipped flow").at("/flow_id"),
+            Column.number("seq"),
+            Column.text("kind").of(each -> each.path("kind").asText("(no longer stored)")),
+            Column.text("skipped at").at("/at"));
+    table.withNote(SubscriptionText::skippedBy).add(skips);
+    List<String> lines = new ArrayList<>(List.of(""));
+    source.ifPresent(id -> lines.add("Source " + id + ":"));
+    lines.addAll(table.lines(terminal));
+    if (skips.stream().anyMatch(each -> each.path("stored").asBoolean())) {
+      lines.add("To replay the skipped events:");
+      lines.add(replaySkipped(name, ""));
+    }
+    return lines;
+  }
+
+  private List<String> skipsOfFlow(JsonNode progress) {
+    List<String> lines = new ArrayList<>();
+    var skips = progress.path("skips");
+    for (var skip : skips.valueStream().limit(SKIPS_SHOWN).toList()) {
+      lines.addAll(
+          Text.wrapped(
+              "Seq %d%s was skipped at %s %s"
+                  .formatted(
+                      skip.path("seq").asLong(),
+                      skip.path("stored").asBoolean() ? "" : ", which is no longer stored,",
+                      skip.path("at").asText(),
+                      skippedBy(skip)),
+              terminal.columns(),
+              INDENT));
+    }
+    if (skips.size() > SKIPS_SHOWN) {
+      lines.add(
+          INDENT
+              + "It has skipped %s in all.".formatted(MissText.events(progress.path("skipped"))));
+    }
+    if (skips.valueStream().anyMatch(each -> each.path("stored").asBoolean())) {
+      var flow = Printable.shellQuoted(skips.path(0).path("flow_id").asText());
+      lines.add(INDENT + "To replay the flow's skipped events:");
+      lines.add(replaySkipped(progress.path("name").asText(), " --flow=" + flow));
+    }
+    return lines;
+  }
+
+  private String replaySkipped(String name, String filter) {
+    return Hint.command(
+        "subscriptions replay", name, " --skipped" + filter + place() + " --reason TEXT");
+  }
+
+  private static String skippedBy(JsonNode skip) {
+    return "by %s: %s".formatted(skip.path("actor").asText(), skip.path("reason").asText());
+  }
+
   /** How far a subscription is with one flow and, if it is stalled, why and what helps. */
   public List<String> ofFlow(JsonNode progress) {
     long handled = progress.path("handled_seq").asLong();
@@ -108,6 +171,7 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
     if (lag > 0) {
       lines.addAll(stall(progress));
     }
+    lines.addAll(skipsOfFlow(progress));
     if (progress.path("missed").asLong() > 0) {
       lines.addAll(
           advice(
@@ -166,16 +230,16 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
   /** The seq makes the consumer refuse the command once the flow has moved on. */
   private String onFailure(String actionAndName, JsonNode failure, String more) {
     var flow = failure.path("flow_id").asText();
-    var options =
-        " --seq "
-            + failure.path("seq").asLong()
-            + source.map(id -> " --source " + Printable.shellQuoted(id)).orElse("")
-            + connection
-            + more;
+    var options = " --seq " + failure.path("seq").asLong() + place() + more;
     return Hint.command("subscriptions " + actionAndName, flow, options);
   }
 
-  private static boolean isPaused(JsonNode subscription) {
+  /** The options that lead a pasted command to this source. */
+  private String place() {
+    return source.map(id -> " --source " + Printable.shellQuoted(id)).orElse("") + connection;
+  }
+
+  static boolean isPaused(JsonNode subscription) {
     return subscription.path("state").asText().equals("paused");
   }
 

@@ -15,11 +15,13 @@ import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
 import dev.inorder.launcher.terminal.ExactJson;
 import dev.inorder.launcher.terminal.Hint;
 import dev.inorder.launcher.terminal.Output.Details;
+import dev.inorder.launcher.terminal.Question;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,12 +34,14 @@ import picocli.CommandLine.Spec;
     header = "List, show or operate subscriptions.",
     description = {
       "list              state, lag and last error of each subscription",
-      "show NAME         one subscription, its failing flows and missed events",
-      "pause NAME        stop delivering; needs --reason",
+      "show NAME         one subscription, its failing, skipped and missed events",
+      "pause NAME        stop delivering and wait until idle; needs --reason",
       "resume NAME       continue delivering",
       "retry NAME FLOW   retry the flow's failed event now",
       "skip NAME FLOW    drop the flow's failed event; needs --seq and --reason",
       "replay NAME       queue stored events again; needs --reason",
+      "cancel NAME       stop a replay and unqueue its events; needs --reason",
+      "rebuild NAME      pause, empty your tables, replay, resume; needs --reason",
       "acknowledge NAME  clear the missed events; needs --reason",
       "delete NAME       delete the subscription and its backlog",
       "",
@@ -46,7 +50,10 @@ import picocli.CommandLine.Spec;
     footer = {"", "Example: ./inorder subscriptions skip mail A --seq 2 --reason \"ticket 42\""})
 public final class SubscriptionsCommand extends ClientCommand {
   static final Query SUBSCRIPTIONS = new Query("/subscriptions");
-  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(2);
+  private static final List<String> IDLENESS = List.of("idle", "waiting_for");
+  private static final int DEFAULT_TIMEOUT_SECONDS = 30;
+  private static final int REBUILD_TIMEOUT_SECONDS = 300;
+  private static final int LONGEST_TIMEOUT_SECONDS = 86_400;
 
   @Spec private CommandSpec command = CommandSpec.create();
 
@@ -54,11 +61,15 @@ public final class SubscriptionsCommand extends ClientCommand {
   private enum Action {
     LIST("", ""),
     SHOW("NAME", "--source --limit"),
-    PAUSE("NAME", "--actor --reason --dry-run"),
+    PAUSE("NAME", "--actor --reason --dry-run --timeout"),
     RESUME("NAME", "--actor --reason --dry-run"),
     RETRY("NAME FLOW", "--actor --reason --dry-run --source --seq"),
     SKIP("NAME FLOW", "--actor --reason --dry-run --source --seq"),
-    REPLAY("NAME", "--actor --reason --dry-run --source --flow --kinds --missed"),
+    REPLAY(
+        "NAME",
+        "--actor --reason --dry-run --source --flow --kinds --missed --skipped --seq --since --until --yes"),
+    CANCEL("NAME", "--actor --reason --dry-run --source --timeout"),
+    REBUILD("NAME", "--actor --reason --dry-run --timeout --empty-with --emptied --yes"),
     ACKNOWLEDGE("NAME", "--actor --reason --dry-run --source"),
     DELETE("NAME", "--dry-run");
 
@@ -97,37 +108,33 @@ public final class SubscriptionsCommand extends ClientCommand {
   private boolean isDryRun;
 
   @Option(
-      names = "--seq",
-      paramLabel = "N",
-      description = "The failed event's seq. Nothing changes if the flow has moved on.")
-  private Optional<Long> seq = Optional.empty();
-
-  @Option(
       names = "--source",
       paramLabel = "NAME|ID",
       description =
-          "The flow's source. Default: all for show, replay and acknowledge, otherwise the producer's, or the only upstream.")
+          "The flow's source. Default: all for show, replay, cancel and acknowledge, otherwise the producer's, or the only upstream.")
   private Optional<String> source = Optional.empty();
 
   @Option(
       names = "--limit",
       paramLabel = "N",
       defaultValue = "50",
-      description = "Maximum number of failing flows per source. Default: ${DEFAULT-VALUE}.")
+      description =
+          "Maximum number of failing flows, and of skipped events, per source. Default: ${DEFAULT-VALUE}.")
   private int limit;
 
-  @Option(names = "--flow", paramLabel = "FLOW", description = "Replay only this flow.")
-  private Optional<String> replayedFlow = Optional.empty();
-
   @Option(
-      names = "--kinds",
-      paramLabel = "KIND",
-      split = ",",
-      description = "Replay only these kinds, or prefixes such as order.*.")
-  private List<String> replayedKinds = new ArrayList<>();
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      description =
+          "How long to wait for running handlers, before exit code 4. Default: "
+              + DEFAULT_TIMEOUT_SECONDS
+              + ", after which pause only warns, or "
+              + REBUILD_TIMEOUT_SECONDS
+              + " for rebuild.")
+  private Optional<Integer> timeout = Optional.empty();
 
-  @Option(names = "--missed", description = "Replay only the missed events.")
-  private boolean isOnlyMissed;
+  @Mixin private ReplayOptions filters = new ReplayOptions();
+  @Mixin private Rebuild.Options steps = new Rebuild.Options();
 
   @Override
   public Integer call() throws InterruptedException {
@@ -141,12 +148,14 @@ public final class SubscriptionsCommand extends ClientCommand {
         case DELETE -> change("deleted");
         case RETRY, SKIP -> actOnFlow();
         case REPLAY -> replay();
+        case CANCEL -> cancel();
+        case REBUILD -> rebuild();
         case ACKNOWLEDGE -> acknowledge();
       }
     } catch (CommandFailed e) {
       throw explained(e, servers.consumer());
     }
-    return ExitCode.DONE.code();
+    return output.exitCode().code();
   }
 
   /** Tells a consumer that predates subscriptions from an unknown name. */
@@ -168,13 +177,21 @@ public final class SubscriptionsCommand extends ClientCommand {
     for (var option : command.commandLine().getParseResult().matchedOptions()) {
       require(action.options.contains(option.longestName()), "takes no " + option.longestName());
     }
-    boolean isAccounting = action == Action.REPLAY || action == Action.ACKNOWLEDGE;
+    boolean isAccounting =
+        Set.of(Action.REPLAY, Action.CANCEL, Action.REBUILD, Action.ACKNOWLEDGE).contains(action);
     if (action == Action.PAUSE || action == Action.SKIP || (isAccounting && !isDryRun)) {
       require(reason.isPresent(), "needs a --reason");
     }
     if (action == Action.SKIP && !isDryRun) {
-      require(seq.isPresent(), "needs the failed event's --seq, which --dry-run shows");
+      require(
+          filters.oneSeq().isPresent(), "needs the failed event's --seq, which --dry-run shows");
     }
+    if (action == Action.REBUILD && !isDryRun) {
+      require(steps.canEmpty(), "needs either --empty-with COMMAND or --emptied, or a terminal");
+    }
+    require(
+        timeout.filter(seconds -> seconds < 0 || seconds > LONGEST_TIMEOUT_SECONDS).isEmpty(),
+        "takes a --timeout of 0 to " + LONGEST_TIMEOUT_SECONDS);
     Listing.checkLimit(limit);
   }
 
@@ -199,8 +216,15 @@ public final class SubscriptionsCommand extends ClientCommand {
     for (var each : sources()) {
       var failures = consumer.list(subscription().below("/flows").with("source", each), limit);
       flows.addAll(failures);
-      lines.addAll(SubscriptionText.of(output.terminal(), each, servers).failing(name, failures));
-      if (failures.size() == limit) {
+      var text = SubscriptionText.of(output.terminal(), each, servers);
+      lines.addAll(text.failing(name, failures));
+      List<JsonNode> skips =
+          subscription.has("skipped")
+              ? consumer.list(subscription().below("/skipped").with("source", each), limit)
+              : List.of();
+      skips.forEach(skip -> subscription.withArrayProperty("skips").add(skip));
+      lines.addAll(text.skipped(name, skips));
+      if (failures.size() == limit || skips.size() == limit) {
         lines.add("Stopped at --limit %d.".formatted(limit));
       }
     }
@@ -222,17 +246,35 @@ public final class SubscriptionsCommand extends ClientCommand {
     return source.isPresent() || all.size() < 2 ? List.of(source) : all;
   }
 
-  private void change(String done) {
+  private void change(String done) throws InterruptedException {
     if (isDryRun) {
       preview(done);
       return;
     }
-    var consumer = servers.consumer();
     var response =
         action == Action.DELETE
-            ? consumer.delete(subscription())
-            : consumer.post(subscription().below("/" + action.word()), request()).body();
-    output.print(response, () -> List.of(result(response) + "subscription " + name));
+            ? servers.consumer().delete(subscription())
+            : client().post(action.word(), request());
+    output.print(List.of(result(response) + "subscription " + name));
+    if (action == Action.PAUSE && !response.path("idle").asBoolean()) {
+      awaitIdle((ObjectNode) response);
+    }
+    output.print(response, List::of);
+  }
+
+  /** Scripts for earlier releases expect exit code 0 once it is paused, and give no timeout. */
+  private void awaitIdle(ObjectNode response) throws InterruptedException {
+    var status = client().awaitIdle(timeout(DEFAULT_TIMEOUT_SECONDS));
+    response.remove(IDLENESS);
+    response.setAll(((ObjectNode) status.deepCopy()).retain(IDLENESS));
+    if (!status.path("idle").asBoolean()) {
+      var why = client().whyNotIdle(status);
+      output.warn(why);
+      if (timeout.isPresent()) {
+        output.failLater(
+            new CommandFailed(status.has("idle") ? ExitCode.NOT_YET : ExitCode.REFUSED, why));
+      }
+    }
   }
 
   /** The API has no dry run for pause, resume and delete. */
@@ -253,7 +295,7 @@ public final class SubscriptionsCommand extends ClientCommand {
   private void actOnFlow() {
     var path = subscription().below("/flows").item(flow).below("/" + action.word());
     var request = request().put("dry_run", isDryRun);
-    seq.ifPresent(shown -> request.put("seq", shown));
+    filters.oneSeq().ifPresent(shown -> request.put("seq", shown));
     var response =
         servers.consumer().post(path.with("source", source.or(servers::source)), request).body();
     var line =
@@ -263,9 +305,10 @@ public final class SubscriptionsCommand extends ClientCommand {
   }
 
   private void replay() throws InterruptedException {
-    var request = request().put("missed", isOnlyMissed);
-    replayedFlow.ifPresent(id -> request.put("flow_id", id));
-    replayedKinds.forEach(kind -> request.withArrayProperty("kinds").add(kind));
+    var request = filters.addTo(request());
+    if (!isDryRun && steps.asks()) {
+      confirm(request);
+    }
     var plan = postToSources(request);
     var lines =
         new ArrayList<>(
@@ -273,32 +316,70 @@ public final class SubscriptionsCommand extends ClientCommand {
                 result(plan) + MissText.events(plan.path("events")) + " for subscription " + name));
     if (plan.path("result").asText().equals("unchanged")) {
       lines.add("No stored event matches; check the filters.");
-    } else if (!isOnlyMissed) {
-      lines.add("Events that were already handled take effect again.");
     }
     lines.addAll(MissText.caveats(plan));
     output.print(plan, () -> lines);
     if (!isDryRun && plan.path("result").asText().equals("replaying")) {
-      awaitQueued();
+      var status = client().awaitQueued();
+      output.print(
+          List.of(
+              "All are queued. The subscription is %s, with a lag of %,d."
+                  .formatted(status.path("state").asText(), status.path("lag").asLong())));
     }
   }
 
-  /** The consumer does the work, so the replay goes on if the command is interrupted. */
-  private void awaitQueued() throws InterruptedException {
-    var status = servers.consumer().get(subscription());
-    while (status.has("to_replay")) {
-      output.print(
-          List.of(
-              "Still to queue: up to %s. The lag is %,d."
-                  .formatted(
-                      MissText.events(status.path("to_replay")), status.path("lag").asLong())));
-      Thread.sleep(PROGRESS_INTERVAL);
-      status = servers.consumer().get(subscription());
+  /** Release 0.4 does not count the repeats, and a count that has stopped may lack them. */
+  private void confirm(ObjectNode request) {
+    var plan = client().preview(request);
+    boolean isOfUnhandled = request.path("missed").asBoolean() || request.has("skipped");
+    boolean mayRepeat =
+        plan.path("repeated").asLong(plan.path("events").asLong()) > 0
+            || !plan.path("counted_all").asBoolean();
+    var question =
+        "Replay %s for subscription %s?".formatted(MissText.events(plan.path("events")), name);
+    if (mayRepeat
+        && !isOfUnhandled
+        && !Question.confirm(output, MissText.caveats(plan), question)) {
+      throw CommandFailed.refused("nothing was replayed");
     }
-    output.print(
-        List.of(
-            "All are queued. The subscription is %s, with a lag of %,d."
-                .formatted(status.path("state").asText(), status.path("lag").asLong())));
+  }
+
+  /** One request takes back only some of many events, and none of a flow that a worker holds. */
+  private void cancel() throws InterruptedException {
+    var total = (ObjectNode) postToSources(request());
+    long deadline = System.nanoTime() + timeout(DEFAULT_TIMEOUT_SECONDS).toNanos();
+    for (JsonNode last = total; isCancelling(last); ) {
+      if (last.path("events").asLong() == 0) {
+        if (System.nanoTime() - deadline >= 0) {
+          break;
+        }
+        Thread.sleep(SubscriptionClient.PROGRESS_INTERVAL);
+      }
+      last = postToSources(request());
+      for (var count : List.of("events", "missed", "skipped")) {
+        total.put(count, total.path(count).asLong() + last.path(count).asLong());
+      }
+      total.put("result", isCancelling(last) ? "cancelling" : "cancelled");
+    }
+    output.print(total, () -> MissText.cancelled(result(total), name, total));
+    if (isCancelling(total)) {
+      var why = "a worker's open transaction holds a flow with replayed events; cancel again later";
+      output.warn(why);
+      output.failLater(new CommandFailed(ExitCode.NOT_YET, why));
+    }
+  }
+
+  private static boolean isCancelling(JsonNode response) {
+    return response.path("result").asText().equals("cancelling");
+  }
+
+  private void rebuild() throws InterruptedException {
+    var rebuild = new Rebuild(client(), output, request(), steps);
+    if (isDryRun) {
+      rebuild.preview();
+    } else {
+      rebuild.run(timeout(REBUILD_TIMEOUT_SECONDS));
+    }
   }
 
   private void acknowledge() {
@@ -314,12 +395,15 @@ public final class SubscriptionsCommand extends ClientCommand {
   }
 
   private JsonNode postToSources(ObjectNode request) {
-    return servers
-        .consumer()
-        .post(
-            subscription().below("/" + action.word()).with("source", source),
-            request.put("dry_run", isDryRun))
-        .body();
+    return client().post(action.word(), request.put("dry_run", isDryRun));
+  }
+
+  private SubscriptionClient client() {
+    return new SubscriptionClient(servers.consumer(), name, source, output);
+  }
+
+  private Duration timeout(int defaultSeconds) {
+    return Duration.ofSeconds(timeout.orElse(defaultSeconds));
   }
 
   private String result(JsonNode response) {

@@ -78,6 +78,14 @@ public final class Output {
     command.commandLine().getErr().println(message(line));
   }
 
+  /** Prints lines and the start of one more on standard error, for a {@link Question}. */
+  void prompt(List<String> lines, String question) {
+    var err = command.commandLine().getErr();
+    lines.stream().map(Colours::printable).forEach(err::println);
+    err.print(question);
+    err.flush();
+  }
+
   /** Lets the command go on after a part of it has failed, but not end with exit code 0. */
   public void failLater(CommandFailed failure) {
     exitCode = failure.exitCode();

@@ -63,6 +63,13 @@ class SubscriptionErrorsTest {
           subscriptions pause mail              | needs a --reason
           subscriptions skip mail A --reason r  | needs the failed event's --seq
           subscriptions delete mail --source s  | delete takes no --source
+          subscriptions cancel mail             | needs a --reason
+          subscriptions rebuild mail --reason r | needs either --empty-with COMMAND or --emptied
+          subscriptions rebuild mail --reason r --emptied --empty-with true | needs either
+          subscriptions pause mail --reason r --timeout=-1    | --timeout of 0 to
+          subscriptions skip mail A --reason r --seq 2-3      | must be one seq
+          subscriptions replay mail --dry-run --seq 2,3       | a range such as 2-5
+          subscriptions replay mail --dry-run --since 1.3.26  | --since must be a time
           listen --from yesterday               | --from
           """)
   void usageErrorSendsNothing(String command, String message) {
@@ -76,6 +83,34 @@ class SubscriptionErrorsTest {
   void olderConsumerIsReportedAsSuch(String command) {
     assertThat(run(command)).isEqualTo(1);
     assertThat(output.toString()).contains("does not support subscriptions").hasLineCount(1);
+  }
+
+  @Test
+  void previousReleaseIsPausedWithAWarningAndNotRebuilt() {
+    responses.put("GET /subscriptions/mail", "{\"state\":\"paused\"}");
+    responses.put("POST /subscriptions/mail/pause", "{\"result\":\"paused\"}");
+    responses.put("POST /subscriptions/mail/replay", "{\"events\":1}");
+
+    assertThat(run("subscriptions rebuild mail --reason r --empty-with true")).isEqualTo(1);
+    assertThat(requests).doesNotContain("POST /subscriptions/mail/pause");
+    assertThat(run("subscriptions pause mail --reason r")).isZero();
+    assertThat(output.toString()).contains("does not support rebuild", "cannot tell whether");
+  }
+
+  @Test
+  void rebuildResumesNeitherAfterACancelledReplayNorStartsWithoutItsHistory() {
+    responses.put("GET /subscriptions/mail", "{\"state\":\"paused\",\"idle\":true}");
+    responses.put("POST /subscriptions/mail/pause", "{}");
+    responses.put(
+        "POST /subscriptions/mail/replay", "{\"events\":2,\"waiting\":1,\"not_stored\":5}");
+    var rebuild = "subscriptions rebuild mail --reason r --empty-with true";
+
+    assertThat(run(rebuild)).isEqualTo(1);
+    assertThat(output.toString()).contains("would lack up to 5 events");
+    assertThat(requests).doesNotContain("POST /subscriptions/mail/pause");
+    assertThat(run(rebuild + " --yes")).isEqualTo(1);
+    assertThat(output.toString()).contains("the replay was cancelled");
+    assertThat(requests).doesNotContain("POST /subscriptions/mail/resume");
   }
 
   @Test

@@ -91,6 +91,14 @@ class SubscriptionCommandsIT extends StackTest {
     assertThat(output()).contains("is not failing at seq 2");
     assertThat(consumer().get("/acts").body().findValuesAsText("act"))
         .containsExactly("skip", "retry");
+
+    assertThat(run("subscriptions", "show", "mail").ok())
+        .containsPattern("(?s)skipped flow.* 2 +order.paid.*: TEXT.*replay mail --skipped");
+    var explained = run("explain", "--", flow).ok();
+    assertThat(explained).contains("Seq 2 was skipped at");
+    assertThat(paste(explained, "replay")).isZero();
+    assertThat(output()).startsWith("replaying: 1 event ").doesNotContain("[y/N]");
+    awaitOutput("Seq 2 failed", "explain", "--", flow);
   }
 
   @Test

@@ -1,0 +1,183 @@
+package dev.inorder.launcher.subscription;
+
+import static dev.inorder.launcher.terminal.CommandFailed.refused;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.inorder.launcher.terminal.CommandFailed;
+import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
+import dev.inorder.launcher.terminal.Output;
+import dev.inorder.launcher.terminal.Question;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/**
+ * Rebuilds a read model. It stores no state of its own: nothing is handled until the last step
+ * resumes the subscription, so a second run can repeat every step.
+ *
+ * @param request the actor and the reason
+ */
+record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Options options) {
+  private static final String AGAIN = "run the rebuild again, and empty the tables again";
+
+  /** How the tables are emptied, and whether to ask first. */
+  static final class Options {
+    @Option(
+        names = "--empty-with",
+        paramLabel = "COMMAND",
+        description = "The shell command with which rebuild empties your tables.")
+    private Optional<String> command = Optional.empty();
+
+    @Option(
+        names = "--emptied",
+        description = "You have paused the subscription, and emptied your tables once it was idle.")
+    private boolean isEmptied;
+
+    @Option(
+        names = {"-y", "--yes"},
+        description =
+            "Do not ask before a replay or a rebuild, and rebuild even if events are no longer stored.")
+    private boolean isConfirmed;
+
+    boolean asks() {
+      return !isConfirmed && Question.canAsk();
+    }
+
+    /** Whether there is exactly one way to empty the tables. */
+    boolean canEmpty() {
+      return command.isPresent()
+          ? !isEmptied && !command.get().isBlank()
+          : isEmptied || Question.canAsk();
+    }
+  }
+
+  void preview() {
+    var plan = client.preview(request);
+    output.print(plan, () -> describe(plan));
+  }
+
+  void run(Duration timeout) throws InterruptedException {
+    var paused = options.isEmptied ? requireIdle() : prepare(timeout);
+    requireSamePause(paused, client.awaitQueued());
+    var plan = (ObjectNode) client.post("replay", request);
+    output.print(List.of("Replaying %s.".formatted(MissText.events(plan.path("events")))));
+    client.awaitQueued();
+    var queued = client.preview(request);
+    var status = client.status();
+    requireSamePause(paused, status);
+    if (queued.path("waiting").asLong() != queued.path("events").asLong()) {
+      throw refused(
+          "the replay was cancelled or the kinds have changed, so the subscription stays paused; run the rebuild again");
+    }
+    client.post("resume", request);
+    output.print(
+        plan.put("result", "resumed").put("lag", status.path("lag").asLong()),
+        () ->
+            List.of(
+                "resumed: subscription " + client.name(),
+                "The model is complete when the lag is 0. It is %,d now."
+                    .formatted(status.path("lag").asLong())));
+  }
+
+  /** Previews, pauses and has the tables emptied. Returns the status from before the emptying. */
+  private JsonNode prepare(Duration timeout) throws InterruptedException {
+    confirm(client.awaitQueued(), client.preview(request));
+    client.post("pause", request);
+    output.print(List.of("Paused. If you interrupt the rebuild from here on, run it again."));
+    var status = client.awaitIdle(timeout);
+    if (!status.path("idle").asBoolean()) {
+      throw new CommandFailed(
+          status.has("idle") ? ExitCode.NOT_YET : ExitCode.REFUSED,
+          client.whyNotIdle(status) + "; do not empty the tables, and run the rebuild again");
+    }
+    if (options.command.isPresent()) {
+      empty(options.command.get());
+    } else if (!Question.confirm(
+        output,
+        List.of(
+            "No handler is running. Now empty your tables.",
+            "A webhook receiver or Kafka reader must first finish all that it was given.",
+            "Then also empty the IDs or seqs that it keeps to drop repeats."),
+        "Are they empty?")) {
+      throw refused(
+          "the subscription stays paused; run the rebuild again, or resume it if you have emptied nothing");
+    }
+    return status;
+  }
+
+  private void confirm(JsonNode status, JsonNode plan) {
+    if (!plan.has("waiting")) {
+      throw refused("the consumer does not support rebuild; upgrade it to release 0.5 or newer");
+    }
+    var lines = describe(plan);
+    if (SubscriptionText.isPaused(status)) {
+      lines.add(
+          "It is paused (%s), and will be resumed.".formatted(status.path("reason").asText()));
+    }
+    if (options.asks()) {
+      if (!Question.confirm(output, lines, "Pause it and rebuild?")) {
+        throw refused("nothing was changed");
+      }
+      return;
+    }
+    output.print(lines);
+    if (!options.isConfirmed && plan.path("not_stored").asLong() > 0) {
+      throw refused(
+          "the rebuilt model would lack up to %s, which are no longer stored; add --yes to rebuild anyway"
+              .formatted(MissText.events(plan.path("not_stored"))));
+    }
+  }
+
+  private List<String> describe(JsonNode plan) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "A rebuild of subscription %s replays %s."
+            .formatted(client.name(), MissText.events(plan.path("events"))));
+    lines.add("It keeps the order only within each flow, not between flows.");
+    lines.addAll(MissText.limits(plan));
+    return lines;
+  }
+
+  /** The command's output goes to standard error, because standard output may have to be JSON. */
+  private void empty(String command) throws InterruptedException {
+    output.print(List.of("No handler is running. Emptying the tables."));
+    String failure;
+    try {
+      int code =
+          new ProcessBuilder("sh", "-ec", "exec >&2\n" + command).inheritIO().start().waitFor();
+      if (code == 0) {
+        return;
+      }
+      failure = "ended with exit code " + code;
+    } catch (IOException e) {
+      failure = "did not start: " + e.getMessage();
+    }
+    throw refused(
+        "the command of --empty-with %s; the subscription stays paused until you run the rebuild again"
+            .formatted(failure));
+  }
+
+  /** After a finished rebuild, the tables are no longer empty. */
+  private JsonNode requireIdle() {
+    var status = client.status();
+    if (!SubscriptionText.isPaused(status)) {
+      throw refused(
+          "--emptied needs a paused subscription, but %s is not; either a rebuild has finished, or you have to pause it and then empty the tables"
+              .formatted(client.name()));
+    }
+    if (!status.path("idle").asBoolean()) {
+      throw refused(client.whyNotIdle(status) + "; once it is idle, " + AGAIN);
+    }
+    return status;
+  }
+
+  private static void requireSamePause(JsonNode before, JsonNode now) {
+    if (!SubscriptionText.isPaused(now) || !now.path("since").equals(before.path("since"))) {
+      throw refused("the subscription was resumed meanwhile; " + AGAIN);
+    }
+  }
+}
