@@ -72,6 +72,7 @@ record Forwarding(String service, Backend side) {
             to.get("/evicted", "flow_id", "limit", "cursor"),
             to.get("/subscriptions/{name}/flows", "limit", "cursor"),
             to.act(Role.OPERATE, "POST", "/subscriptions/{name}/replay"),
+            to.act(Role.OPERATE, "POST", "/subscriptions/{name}/cancel"),
             to.act(Role.OPERATE, "POST", "/subscriptions/{name}/acknowledge"),
             to.act(Role.OPERATE, "POST", "/subscriptions/{name}/flows/{flow_id}/retry"),
             to.act(Role.OPERATE, "POST", "/subscriptions/{name}/flows/{flow_id}/skip"),

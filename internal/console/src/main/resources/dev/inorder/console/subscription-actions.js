@@ -57,25 +57,36 @@ export const replay = subscription => ({
   prepare: () => action('replay', subscription.name, 'replay', replayDialog(subscription)).prepare(),
 });
 
-function replayDialog({ name, missed }) {
+function replayDialog({ name, missed, skipped }) {
   const body = { missed: missed > 0 };
   const field = (label, member, valueOf, attributes) => {
     const oninput = ({ target }) => (body[member] = valueOf(target) || undefined);
     return el('label', label, el('input', { name: member, oninput, ...attributes }));
   };
   const checkbox = { type: 'checkbox', checked: body.missed };
+  // A value that is no number is sent as it is, so that the consumer says what is wrong with it.
+  const seq = ({ value }) => (/^\s*[1-9]\d*\s*$/.test(value) ? Number(value) : value.trim());
+  const time = ({ value }) => value.trim();
+  const example = { placeholder: '2026-03-01T09:30:00Z' };
   return {
     title: `Replay events for ${name}?`,
     effects: [
       `Stored events of all sources are queued for ${name} again, in order within each flow.`,
-      'Handled events are delivered again too, unless you choose only missed events.',
+      'Handled events are delivered again too, unless you choose only missed or skipped events.',
       'The dry run counts the events, those that would arrive late, and those no longer stored.',
     ],
     options: el(
       'div',
       field('Only missed events ', 'missed', ({ checked }) => checked, checkbox),
+      skipped > 0
+        ? field('Only skipped events ', 'skipped', ({ checked }) => checked, { type: 'checkbox' })
+        : '',
       field('Flow ID (optional) ', 'flow_id', ({ value }) => value),
       field('Kinds (optional, comma-separated) ', 'kinds', ({ value }) => value.match(/[^\s,]+/g)),
+      field('First seq (optional) ', 'first_seq', seq),
+      field('Last seq (optional) ', 'last_seq', seq),
+      field('Applied since (optional) ', 'since', time, example),
+      field('Applied before (optional) ', 'until', time, example),
     ),
     body,
     hasDryRun: true,
@@ -89,6 +100,7 @@ function replayPlan(plan) {
     result === 'unchanged'
       ? `There is nothing to replay for ${name}.`
       : `${plan.dry_run ? 'Would replay' : 'Replaying'} ${plural(events, 'event')} for ${name}.`,
+    plan.repeated > 0 && `Handled before, and so repeated: up to ${plural(plan.repeated, 'event')}.`,
     late > 0 &&
       `The handler gets ${plural(late, 'event')} after it has handled a later event of the same flow.`,
     gone > 0 && `No longer stored, and so not replayed: up to ${plural(gone, 'event')}.`,
@@ -96,6 +108,22 @@ function replayPlan(plan) {
   ];
   return told(sentences.filter(Boolean).join(' '));
 }
+
+export const cancelReplay = ({ name }) =>
+  action('cancel replay', name, 'cancel', {
+    title: `Cancel the replays of ${name}?`,
+    effects: [
+      'The events that replays have queued, and that are not yet handled, leave the queue.',
+      'Missed and skipped ones are listed as such again. Events that were waiting anyway stay.',
+      'A flow that is partly replayed stops at an old event, and a rebuild stays incomplete.',
+    ],
+    hasDryRun: true,
+    told: ({ result, events, dry_run: isDryRun }) =>
+      told(
+        `${isDryRun ? 'Would take' : 'Took'} ${plural(events, 'event')} out of the queue of ${name}.` +
+          (result === 'cancelling' ? ' Some are left, so cancel again.' : ''),
+      ),
+  });
 
 /** Both name the source and seq that are shown, so they cannot hit another event. */
 export function retryAndSkip({ name, state }, { source, flow_id: id, seq }) {
@@ -119,7 +147,7 @@ export function retryAndSkip({ name, state }, { source, flow_id: id, seq }) {
     onEvent('skip', {
       title: `Skip ${event} for ${name}?`,
       effects: [
-        `This event will never be delivered to ${name}. This cannot be undone.`,
+        `This event will never be delivered to ${name}, unless you replay it.`,
         'An earlier attempt, or one in flight, may have had an effect at the receiver.',
         "The flow's later events follow. The event stays applied, and other subscriptions still get it.",
       ],

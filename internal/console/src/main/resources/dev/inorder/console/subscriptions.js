@@ -3,7 +3,7 @@ import { changed, link } from './address.js';
 import { answer, answerOf, button } from './doing.js';
 import { byId, el, list, say, table } from './dom.js';
 import { upstreamNamed } from './network.js';
-import { acknowledge, pauseOrResume, replay, retryAndSkip } from './subscription-actions.js';
+import { acknowledge, cancelReplay, pauseOrResume, replay, retryAndSkip } from './subscription-actions.js';
 import { ageOf, count, dayAndTime, plural, timeOfDay } from './words.js';
 
 /** Stands in for a flow ID as the key of the overview's result. */
@@ -55,7 +55,12 @@ export function subscriptionProgress(id, subscriptions) {
 function overviewRow({ subscription, own }) {
   const { name, failing_flows: failing, last_error: last, missed, incidents } = subscription;
   // An older consumer has neither the count nor the replay route.
-  const acts = [pauseOrResume, missed !== undefined && replay, missed > 0 && acknowledge];
+  const acts = [
+    pauseOrResume,
+    missed !== undefined && replay,
+    subscription.to_replay > 0 && cancelReplay,
+    missed > 0 && acknowledge,
+  ];
   return row(subscription, {
     progress: el('small', subscription.kafka ? `Kafka: ${subscription.kafka.topic}` : (subscription.webhook?.url ?? 'SQL')),
     status: last && [
@@ -93,7 +98,7 @@ function progressRow(id, subscription) {
 
 function row(subscription, { progress, status, misses, buttons }) {
   const { name, state, since, reason, lag, oldest_unhandled_at: oldest } = subscription;
-  const { missed, to_replay: toReplay } = subscription;
+  const { missed, skipped, to_replay: toReplay, waiting_for: running = [] } = subscription;
   const problem = subscription.last_error ? 'failing' : missed > 0 && 'missed';
   const look = state === 'active' && problem ? problem : state;
   // An outage's reason is often the last error, which is shown anyway.
@@ -108,6 +113,8 @@ function row(subscription, { progress, status, misses, buttons }) {
       el('p', `${count(lag, LAG_COUNTED_UP_TO)} unhandled`),
       toReplay > 0 ? el('p', `replaying: ${count(toReplay)} still to queue`) : '',
       missed > 0 ? el('p', { class: 'differs' }, el('strong', `${count(missed)} missed`)) : '',
+      skipped > 0 ? el('p', `${count(skipped)} skipped`) : '',
+      running.map(({ detail }) => el('p', `waiting for ${detail}`)),
       progress,
     ),
     el('td', { class: 'why' }, why && el('p', why), status, missed > 0 ? misses : ''),
