@@ -134,17 +134,16 @@ final class Operator {
    */
   void cancelReplay(Subscriber subscriber) {
     var consumer = subscriber.inbox().consumer();
+    var path = "/subscriptions/" + subscriber.name();
     awaitCancelled(subscriber, Stage.signed("\"dry_run\":true"));
     stage.applications().forEach(Application::burst);
-    stage.post(consumer.get(), subscriber.path("pause"), Stage.SIGNATURE);
+    stage.post(consumer.get(), path + "/pause", Stage.SIGNATURE);
     stage
         .await("the subscription is idle")
-        .until(
-            () -> consumer.get().get("/subscriptions/" + subscriber.name()),
-            reply -> reply.body().path("idle").asBoolean());
+        .until(() -> consumer.get().get(path), reply -> reply.body().path("idle").asBoolean());
     stage.post(consumer.get(), subscriber.path("replay"), Stage.SIGNATURE);
     awaitCancelled(subscriber, Stage.SIGNATURE);
-    stage.post(consumer.get(), subscriber.path("resume"), Stage.SIGNATURE);
+    stage.post(consumer.get(), path + "/resume", Stage.SIGNATURE);
   }
 
   private void awaitCancelled(Subscriber subscriber, String request) {
