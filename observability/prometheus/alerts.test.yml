@@ -417,6 +417,20 @@ tests:
         exp_samples:
           - {labels: '{alertname="InorderSubscriptionDown"}', value: 1}
 
+  - name: one replica finds a changed topic, and an operator accepts it
+    interval: 15s
+    input_series:
+      - {series: 'inorder_subscription_changed_topics{subscription="events",instance="a"}', values: '1x10 0x10'}
+      - {series: 'inorder_subscription_changed_topics{subscription="events",instance="b"}', values: '0x21'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="InorderTopicChanged"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples: []
+
   - name: flows keep failing, are counted once for two instances, and later the lag grows
     interval: 15s
     input_series:

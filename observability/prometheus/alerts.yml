@@ -294,6 +294,15 @@ groups:
             The oldest unhandled event of subscription {{ $labels.subscription }} has waited
             {{ $value | humanizeDuration }}. Check that its handlers are running and keeping up.
           runbook: docs/operate/alerts.md#inordersubscriptionbehind
+      - alert: InorderTopicChanged
+        expr: max by (service, subscription) (inorder_subscription_changed_topics > 0)
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            Changed Kafka topics of subscription {{ $labels.subscription }}: {{ $value }}. Their events
+            are held until you decide.
+          runbook: docs/operate/alerts.md#inordertopicchanged
       - alert: InorderSubscriptionPaused
         expr: max by (service, subscription) (inorder_subscription_paused) == 1
         for: 30m

@@ -13,15 +13,19 @@ import dev.inorder.consumer.subscription.ReplicaHeartbeat;
 import dev.inorder.consumer.subscription.SubscriptionFile;
 import dev.inorder.consumer.subscription.SubscriptionRoutes;
 import dev.inorder.consumer.subscription.Subscriptions;
+import dev.inorder.consumer.subscription.TopicRoutes;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.kafka.KafkaDestination;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunner;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunners;
+import dev.inorder.consumer.subscription.queue.SubscriptionRunners.SubscriptionEvent;
 import dev.inorder.consumer.subscription.sender.DestinationClient;
 import dev.inorder.consumer.subscription.sender.RateLimit;
 import dev.inorder.consumer.subscription.sender.Senders;
+import dev.inorder.consumer.subscription.topic.TopicStore;
+import dev.inorder.consumer.subscription.topic.Topics;
 import dev.inorder.consumer.subscription.webhook.WebhookDestination;
 import dev.inorder.consumer.subscription.webhook.WebhookDestination.WebhookTargets;
 import dev.inorder.consumer.upstream.HttpFeed.HttpOwnFeed;
@@ -46,6 +50,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** The wiring of the consumer: a pipeline for each source, and what they share. */
@@ -58,6 +63,7 @@ public final class ConsumerService implements AutoCloseable {
   private final UpstreamWiring upstreams;
   private final HttpServer server;
   private final SubscriptionStore store;
+  private final Topics topics;
   private final Optional<ReplicaHeartbeat> heartbeat;
 
   /**
@@ -72,7 +78,7 @@ public final class ConsumerService implements AutoCloseable {
   }
 
   private ConsumerService(
-      SubscriptionStore store,
+      Subscriptions subscriptions,
       SourceRegistry<SourcePipeline> pipelines,
       SubscriptionRunners runners,
       UpstreamWiring upstreams,
@@ -82,7 +88,8 @@ public final class ConsumerService implements AutoCloseable {
     this.runners = runners;
     this.pipelines = pipelines;
     this.server = server;
-    this.store = store;
+    this.store = subscriptions.store();
+    this.topics = subscriptions.topics();
     this.heartbeat = heartbeat;
   }
 
@@ -126,11 +133,22 @@ public final class ConsumerService implements AutoCloseable {
     var first = SourcePipeline.open(settings.database(), shared);
     var store = new SubscriptionStore(first.database(), clock);
     var pipelines = new SourceRegistry<>(first, first::openBeside, store, kit.log());
+    var topics =
+        new Topics(
+            new TopicStore(first.database(), clock), KafkaDestination.cluster(settings.kafka()));
     Optional<ReplicaHeartbeat> heartbeat = Optional.empty();
     try {
       pipelines.openAll(settings.sources(), settings.upstreams().all());
       FlowFiles.register(settings.flowTypes(), pipelines, kit.log()::warn);
-      var subscriptions = startSubscriptions(pipelines, store, shared, hosting.workers());
+      var subscriptions =
+          new Subscriptions(
+              store,
+              pipelines,
+              first.engine.policy(),
+              topics,
+              first.engine::activityOf,
+              runners::changed);
+      startSubscriptions(pipelines, subscriptions, shared, hosting.workers());
       if (first.isShared() && !settings.subscriptions().isEmpty()) {
         heartbeat =
             Optional.of(
@@ -154,9 +172,10 @@ public final class ConsumerService implements AutoCloseable {
               kit::on,
               hosting.listening());
       upstreams.start(server.port(), own);
-      return new ConsumerService(store, pipelines, runners, upstreams, server, heartbeat);
+      return new ConsumerService(subscriptions, pipelines, runners, upstreams, server, heartbeat);
     } catch (RuntimeException e) {
       runners.close();
+      topics.close();
       heartbeat.ifPresent(ReplicaHeartbeat::close);
       pipelines.close();
       throw e;
@@ -173,6 +192,7 @@ public final class ConsumerService implements AutoCloseable {
             routing.routes(subscriptions),
             new SubscriptionRoutes(subscriptions).routes(),
             new AccountingRoutes(subscriptions).routes(),
+            new TopicRoutes(subscriptions).routes(),
             routing.typeRoutes(),
             upstreams.routes(),
             new SourceRoutes(pipelines::listed, pipelines::add).routes(),
@@ -214,43 +234,55 @@ public final class ConsumerService implements AutoCloseable {
     return details;
   }
 
-  private static Subscriptions startSubscriptions(
+  private static void startSubscriptions(
       SourceRegistry<SourcePipeline> pipelines,
-      SubscriptionStore store,
+      Subscriptions subscriptions,
       SourcePipeline.Shared shared,
       Predicate<String> workers) {
     var engine = pipelines.first().engine;
     var runners = shared.runners();
-    var subscriptions =
-        new Subscriptions(store, pipelines, engine.policy(), engine::activityOf, runners::changed);
+    var topics = subscriptions.topics();
     SubscriptionFile.declare(
         shared.settings().subscriptions(), shared.settings().subscriptionsOrigin(), subscriptions);
     var telemetry = new SubscriptionTelemetry(shared.kit(), shared.clock(), subscriptions);
     var senders =
         new Senders(
-            (each, limit) -> client(each, limit, shared),
+            (each, limit) -> client(each, limit, topics, shared),
             shared.clock(),
             shared.kit().tracing(),
             telemetry::on);
+    topics.watch(
+        telemetry::topicChanged, cause -> telemetry.on(new SubscriptionEvent.LoopFailed(cause)));
+    Consumer<SubscriptionEvent> events =
+        event -> {
+          if (event instanceof SubscriptionEvent.Loaded(var all)) {
+            topics.follow(all);
+          }
+          telemetry.on(event);
+        };
     runners.start(
         new SubscriptionRunner.Context(
-            store, engine.leases(), pipelines, senders::senderFor, telemetry::on, runners::changed),
+            subscriptions.store(),
+            engine.leases(),
+            pipelines,
+            senders::senderFor,
+            events,
+            runners::changed),
         name -> {
           if (!workers.test(name)) {
             engine.database().announce(CHANNEL, name);
           }
         });
-    return subscriptions;
   }
 
   private static DestinationClient client(
-      Subscription subscription, RateLimit limit, SourcePipeline.Shared shared) {
+      Subscription subscription, RateLimit limit, Topics topics, SourcePipeline.Shared shared) {
     var settings = shared.settings();
     var targets = new WebhookTargets(settings.webhookHosts(), settings.subscriptions());
     return switch (subscription.definition().destination().orElseThrow()) {
       case Definition.Webhook ignored ->
           new WebhookDestination(subscription, targets, limit, shared.clock());
-      case Definition.Kafka kafka -> KafkaDestination.of(settings.kafka(), kafka);
+      case Definition.Kafka ignored -> KafkaDestination.of(settings.kafka(), subscription, topics);
     };
   }
 
@@ -291,6 +323,7 @@ public final class ConsumerService implements AutoCloseable {
     pipelines.all().forEach(each -> each.feed.close());
     server.close();
     runners.close();
+    topics.close();
     heartbeat.ifPresent(ReplicaHeartbeat::close);
     pipelines.close();
   }

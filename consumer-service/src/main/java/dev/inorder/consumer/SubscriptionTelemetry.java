@@ -8,6 +8,7 @@ import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.Backlog;
 import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunners.SubscriptionEvent;
+import dev.inorder.consumer.subscription.topic.TopicStatus;
 import dev.inorder.kit.operations.Gauges;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.operations.KitTelemetry.LogMembers;
@@ -46,7 +47,7 @@ final class SubscriptionTelemetry {
     this.subscriptions = subscriptions;
   }
 
-  private record BacklogSample(Subscription subscription, Backlog backlog) {}
+  private record BacklogSample(Subscription subscription, Backlog backlog, int changedTopics) {}
 
   void on(SubscriptionEvent event) {
     switch (event) {
@@ -63,6 +64,10 @@ final class SubscriptionTelemetry {
       case SubscriptionEvent.LoopFailed(var cause) ->
           log.error("background work for subscriptions failed; will retry", cause);
     }
+  }
+
+  void topicChanged(String name, TopicStatus status) {
+    log.warn("subscription {}: {}", name, status.hold());
   }
 
   private void sent(Definition definition, Attempt attempt) {
@@ -144,11 +149,19 @@ final class SubscriptionTelemetry {
             "inorder.subscription.down",
             "1 if the webhook endpoint or Kafka is down",
             tags,
-            now -> now.subscription.outage().isPresent() ? 1 : 0);
+            now -> now.subscription.outage().isPresent() ? 1 : 0)
+        .show(
+            "inorder.subscription.changed.topics",
+            "Kafka topics that are not as remembered, and whose events are held",
+            tags,
+            now -> now.changedTopics);
   }
 
   private BacklogSample read(String name) {
     var subscription = subscriptions.find(name).orElseThrow();
-    return new BacklogSample(subscription, subscriptions.backlog(subscription));
+    return new BacklogSample(
+        subscription,
+        subscriptions.backlog(subscription),
+        subscriptions.topics().held(subscription).size());
   }
 }

@@ -26,6 +26,7 @@ import dev.inorder.launcher.stack.Demo.DemoCommand;
 import dev.inorder.launcher.stack.Up.UpCommand;
 import dev.inorder.launcher.subscription.ListenCommand;
 import dev.inorder.launcher.subscription.SubscriptionsCommand;
+import dev.inorder.launcher.subscription.TopicsCommand;
 import dev.inorder.launcher.terminal.Hint;
 import java.io.File;
 import java.util.Arrays;
@@ -46,7 +47,7 @@ final class Commands {
           new Group("Run the services", "node up demo producer consumer relay"),
           new Group(
               "Work with running services",
-              "advance types flow explain tail outbox inbox projection subscriptions listen readers upstreams"),
+              "advance types flow explain tail outbox inbox projection subscriptions topics listen readers upstreams"),
           new Group("Resolve a stalled flow", "retry void evict acknowledge repair"),
           new Group("Delete events", "retention erase"),
           new Group("Maintain the databases", "check backup restore resume migrate schema"),
@@ -93,6 +94,7 @@ final class Commands {
       case "inbox" -> new InboxCommand();
       case "projection" -> new ProjectionCommand();
       case "subscriptions" -> new SubscriptionsCommand();
+      case "topics" -> new TopicsCommand();
       case "listen" -> new ListenCommand();
       case "readers" -> new ReadersCommand();
       case "upstreams" -> new UpstreamsCommand();

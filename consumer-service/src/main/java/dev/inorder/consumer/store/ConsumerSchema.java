@@ -33,7 +33,8 @@ public final class ConsumerSchema {
               "sqlite/017-accounting.sql",
               "sqlite/018-oldest-release.sql",
               "sqlite/019-replayed-history.sql",
-              "sqlite/020-replay-control.sql"));
+              "sqlite/020-replay-control.sql",
+              "sqlite/021-topics.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -62,7 +63,8 @@ public final class ConsumerSchema {
               "postgres/020-oldest-release.sql",
               "postgres/021-batch-guard.sql",
               "postgres/022-replayed-history.sql",
-              "postgres/023-replay-control.sql"),
+              "postgres/023-replay-control.sql",
+              "postgres/024-topics.sql"),
           List.of(
               "position_raise",
               "position_refresh",

@@ -80,8 +80,16 @@ public record AccountingRoutes(Subscriptions subscriptions) {
     var intervention = HttpInterventions.read(fields);
     var accounting = accounting(request);
     var subscription = accounting.subscription();
+    var replay = new Replay(flow, ownKinds(subscription, kinds), only, seqs, times);
+    var warnings = ConsumerJson.object();
+    if (replay.mayOmitLatest(subscription)) {
+      subscriptions
+          .topics()
+          .partialReplayWarnings(subscription, replay.kinds())
+          .forEach(warning -> warnings.withArray("warnings").add(warning));
+    }
     return accounting
-        .replay(new Replay(flow, ownKinds(subscription, kinds), only, seqs, times), intervention)
+        .replay(replay, intervention)
         .map(plan ->
             Response.json(
                 200,
@@ -91,7 +99,8 @@ public record AccountingRoutes(Subscriptions subscriptions) {
                     .put("repeated", plan.repeated())
                     .put("after_later_events", plan.late())
                     .put("not_stored", plan.notStored())
-                    .put("counted_all", plan.isComplete())))
+                    .put("counted_all", plan.isComplete())
+                    .setAll(warnings)))
         .orElseGet(() ->
             new Problem(
                     409,

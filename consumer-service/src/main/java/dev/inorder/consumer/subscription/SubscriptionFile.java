@@ -70,7 +70,8 @@ public final class SubscriptionFile {
                   "/webhook/timeout_ms",
                   "/webhook/rate_limit",
                   "/webhook/temporary",
-                  "/kafka/timeout_ms")));
+                  "/kafka/timeout_ms",
+                  "/kafka/tombstones")));
     } catch (InvalidSubscription e) {
       var fault = e.faults().getFirst();
       throw fault.pointer().startsWith("/") || fault.pointer().isEmpty()

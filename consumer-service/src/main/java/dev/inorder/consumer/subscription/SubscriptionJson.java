@@ -13,7 +13,7 @@ import dev.inorder.consumer.subscription.queue.Miss;
 import dev.inorder.kit.http.Timestamp;
 import java.math.BigDecimal;
 
-/** Subscriptions as JSON. Secrets, header values and the query of a URL are never included. */
+/** Subscriptions as JSON. A webhook's secrets, header values and query are never included. */
 final class SubscriptionJson {
   private SubscriptionJson() {}
 
@@ -23,12 +23,7 @@ final class SubscriptionJson {
     definition.kinds().forEach(body.putArray("kinds")::add);
     body.set("from", definition.fromJson());
     definition.webhook().ifPresent(webhook -> body.set("webhook", webhook(webhook)));
-    definition
-        .kafka()
-        .ifPresent(kafka ->
-            body.putObject("kafka")
-                .put("topic", kafka.topic())
-                .put("timeout_ms", kafka.timeout().toMillis()));
+    definition.kafka().ifPresent(kafka -> body.set("kafka", kafka.json()));
     definition.roles().forEach(role -> body.withArrayProperty("roles").add(role));
     return body;
   }

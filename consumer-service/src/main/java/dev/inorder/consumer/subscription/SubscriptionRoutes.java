@@ -136,6 +136,9 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
     subscriptions
         .unusableSources()
         .forEach(source -> json.withArray("unusable_sources").add(source));
+    for (var held : subscriptions.topics().held(subscription)) {
+      json.withArray("changed_topics").add(held.known().name());
+    }
     return json;
   }
 

@@ -15,6 +15,7 @@ import dev.inorder.consumer.subscription.definition.WorkerRoleStore;
 import dev.inorder.consumer.subscription.queue.Backlog;
 import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunners.Sources;
+import dev.inorder.consumer.subscription.topic.Topics;
 import dev.inorder.event.Signature;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -37,6 +38,7 @@ public record Subscriptions(
     SubscriptionStore store,
     Sources sources,
     Policy policy,
+    Topics topics,
     Function<Subscription, List<Activity>> activity,
     Runnable changed) {
   private static final RandomGenerator IDS = new SecureRandom();
@@ -179,7 +181,7 @@ public record Subscriptions(
     return find(wanted.name()).or(() -> wanted.predecessor().flatMap(this::find));
   }
 
-  private void forgetFailures(Subscription subscription) {
+  void forgetFailures(Subscription subscription) {
     sources.each(
         sources.discoverQueues(),
         queue -> {

@@ -105,6 +105,7 @@ function replayPlan(plan) {
       `The handler gets ${plural(late, 'event')} after it has handled a later event of the same flow.`,
     gone > 0 && `No longer stored, and so not replayed: up to ${plural(gone, 'event')}.`,
     !plan.counted_all && 'Counting stopped at its limit, so the real numbers may be higher.',
+    ...(plan.warnings ?? []),
   ];
   return told(sentences.filter(Boolean).join(' '));
 }

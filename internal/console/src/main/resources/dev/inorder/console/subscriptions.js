@@ -52,6 +52,10 @@ export function subscriptionProgress(id, subscriptions) {
   return table(headings, rows, 'listing subscriptions');
 }
 
+function kafka({ kafka: { topic }, changed_topics: held }) {
+  return `Kafka: ${topic}${held ? `. Changed, and held until you decide with inorder topics: ${held.join(', ')}` : ''}`;
+}
+
 function overviewRow({ subscription, own }) {
   const { name, failing_flows: failing, last_error: last, missed, incidents } = subscription;
   // An older consumer has neither the count nor the replay route.
@@ -62,7 +66,7 @@ function overviewRow({ subscription, own }) {
     missed > 0 && acknowledge,
   ];
   return row(subscription, {
-    progress: el('small', subscription.kafka ? `Kafka: ${subscription.kafka.topic}` : (subscription.webhook?.url ?? 'SQL')),
+    progress: el('small', subscription.kafka ? kafka(subscription) : (subscription.webhook?.url ?? 'SQL')),
     status: last && [
       el('a', { href: changed({ subscription: name }) }, plural(failing, 'failing flow')),
       el('p', 'Last: ', flowName(last, own), `, ${attempts(last)}`),

@@ -111,6 +111,7 @@ final class MissText {
     if (!plan.path("counted_all").asBoolean()) {
       lines.add("Counting stopped at its limit, so the real numbers may be higher.");
     }
+    plan.path("warnings").forEach(warning -> lines.add("Warning: " + warning.asText()));
     return lines;
   }
 

@@ -65,6 +65,9 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
     if (subscription.has("to_replay")) {
       notes.add("a replay has yet to queue " + MissText.events(subscription.path("to_replay")));
     }
+    for (var topic : subscription.path("changed_topics")) {
+      notes.add("topic %s has changed, which the command topics shows".formatted(topic.asText()));
+    }
     for (var source : subscription.path("unusable_sources")) {
       notes.add(
           "source %s is unusable and not counted; GET /sources has the cause"

@@ -62,8 +62,12 @@ public record Definition(
    *
    * @param topic a name in which {@link #TYPE} stands for the flow type
    * @param timeout for the confirmation of a record
+   * @param headers the user's own, with {@linkplain KafkaHeaders placeholders} in their values
+   * @param hasTombstones whether a record without a value follows that of an erasure
    */
-  public record Kafka(String topic, Duration timeout) implements Destination {
+  public record Kafka(
+      String topic, Duration timeout, Map<String, String> headers, boolean hasTombstones)
+      implements Destination {
     public static final String VARIABLE = "CONSUMER_KAFKA";
     public static final String TYPE = "{type}";
     public static final String NEEDS_BROKERS =
@@ -71,6 +75,28 @@ public record Definition(
 
     public String topicOf(Kind kind) {
       return topic.replace(TYPE, kind.type().orElse("builtin"));
+    }
+
+    public boolean hasTopicPerType() {
+      return topic.contains(TYPE);
+    }
+
+    /** Whether events of some type would be published to the topic of this name. */
+    public boolean covers(String name) {
+      return name.matches(topic.replace(".", "\\.").replace(TYPE, "[^.]+"));
+    }
+
+    /** As its user would write it. */
+    public JsonNode json() {
+      var json = JsonNodeFactory.instance.objectNode();
+      json.put("topic", topic).put("timeout_ms", timeout.toMillis());
+      headers.forEach((name, value) -> json.withObjectProperty("headers").put(name, value));
+      return hasTombstones ? json.put("tombstones", true) : json;
+    }
+
+    /** Whether release 0.4 would publish other records. */
+    boolean extendsRecords() {
+      return hasTombstones || !headers.isEmpty();
     }
 
     @Override

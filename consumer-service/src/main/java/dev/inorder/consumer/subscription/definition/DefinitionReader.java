@@ -32,7 +32,8 @@ import okhttp3.HttpUrl;
 /** Reads a definition. Its errors name the field and never repeat a value, which may be secret. */
 public final class DefinitionReader {
   public static final List<String> KEYS = List.of("kinds", "from", "webhook", "kafka", "roles");
-  public static final List<String> KAFKA_KEYS = List.of("topic", "timeout_ms");
+  public static final List<String> KAFKA_KEYS =
+      List.of("topic", "timeout_ms", "headers", "tombstones");
   public static final List<String> WEBHOOK_KEYS =
       List.of("url", "secrets", "headers", "rate_limit", "concurrency", "timeout_ms", "temporary");
 
@@ -78,6 +79,28 @@ public final class DefinitionReader {
    */
   public static Definition read(String name, Json json) {
     var fields = Fields.of(json, Set.copyOf(KEYS));
+    if (fields.has("webhook") && fields.has("kafka")) {
+      fields.fault("kafka", "cannot be combined with webhook; define two subscriptions");
+    }
+    var definition = read(name, fields);
+    if (definition.kafka().filter(Kafka::hasTombstones).isPresent()
+        && definition.kinds().stream()
+            .flatMap(kind -> Kind.parse(kind).stream())
+            .noneMatch(Kind::isErasure)) {
+      throw new InvalidSubscription(
+          name,
+          "/kafka/tombstones",
+          "needs an erasure in kinds, as in [order.*, order.@erased], because no wildcard matches one");
+    }
+    return definition;
+  }
+
+  /** Reads a stored definition, in which {@code kafka} replaces {@code webhook}. */
+  static Definition readStored(String name, String json) {
+    return read(name, Fields.of(parse(name, json), Set.copyOf(KEYS)));
+  }
+
+  private static Definition read(String name, Fields fields) {
     var kinds = fields.has("kinds") ? kinds(fields) : List.of("*");
     var from = fields.has("from") ? from(fields) : From.NOW;
     var destination = destination(fields);
@@ -90,8 +113,12 @@ public final class DefinitionReader {
   }
 
   public static Definition read(String name, String json) {
+    return read(name, parse(name, json));
+  }
+
+  private static Json parse(String name, String json) {
     return switch (StrictJson.read(json.getBytes(UTF_8))) {
-      case StrictJson.Reading.Read(var value) -> read(name, value);
+      case StrictJson.Reading.Read(var value) -> value;
       case StrictJson.Reading.NotJson(var fault) ->
           throw new InvalidSubscription(name, List.of(fault));
     };
@@ -122,14 +149,11 @@ public final class DefinitionReader {
   }
 
   private static Optional<Definition.Destination> destination(Fields fields) {
-    if (fields.has("webhook")) {
-      if (fields.has("kafka")) {
-        fields.fault("kafka", "cannot be combined with webhook; define two subscriptions");
-      }
-      return fields.value("webhook").flatMap(value -> webhook(value, fields));
+    if (fields.has("kafka")) {
+      return fields.value("kafka").flatMap(value -> kafka(value, fields));
     }
-    return fields.has("kafka")
-        ? fields.value("kafka").flatMap(value -> kafka(value, fields))
+    return fields.has("webhook")
+        ? fields.value("webhook").flatMap(value -> webhook(value, fields))
         : Optional.empty();
   }
 
@@ -141,8 +165,10 @@ public final class DefinitionReader {
             TOPIC_RULE,
             text -> Optional.of(text.strip()).filter(DefinitionReader::isTopic));
     var timeout = timeout(fields);
+    Map<String, String> headers = fields.has("headers") ? KafkaHeaders.read(fields) : Map.of();
+    boolean hasTombstones = fields.has("tombstones") && fields.flag("tombstones").orElse(false);
     fields.faults().forEach(fault -> parent.fault(fault.within("/kafka")));
-    return topic.map(valid -> new Kafka(valid, timeout));
+    return topic.map(valid -> new Kafka(valid, timeout, headers, hasTombstones));
   }
 
   private static boolean isTopic(String text) {

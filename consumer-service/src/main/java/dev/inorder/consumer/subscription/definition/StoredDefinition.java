@@ -14,7 +14,8 @@ import okhttp3.HttpUrl;
  *
  * <p>A replica of release 0.3 stops serving all subscriptions if one has an unknown member. So
  * {@code kafka} is stored as a webhook to a reserved host, which such a replica refuses and leaves
- * to the others (decision 0053).
+ * to the others (decision 0053). With headers or tombstones, the member {@code kafka} is stored as
+ * well. Release 0.4 cannot read the two together, and so cannot publish incomplete records.
  */
 final class StoredDefinition {
   private static final String KAFKA_HOST = "kafka.invalid";
@@ -23,12 +24,13 @@ final class StoredDefinition {
   private StoredDefinition() {}
 
   static Definition read(String name, String json) {
-    var stored = DefinitionReader.read(name, json);
+    var stored = DefinitionReader.readStored(name, json);
     return stored
         .webhook()
         .filter(
             hook -> hook.url().host().equals(KAFKA_HOST) && hook.secrets().equals(KAFKA_SECRETS))
-        .map(hook -> new Kafka(hook.url().pathSegments().getFirst(), hook.timeout()))
+        .map(hook ->
+            new Kafka(hook.url().pathSegments().getFirst(), hook.timeout(), Map.of(), false))
         .map(stored::withDestination)
         .orElse(stored);
   }
@@ -41,6 +43,10 @@ final class StoredDefinition {
         .webhook()
         .or(() -> definition.kafka().map(StoredDefinition::asWebhook))
         .ifPresent(hook -> write(hook, json.putObject("webhook")));
+    definition
+        .kafka()
+        .filter(Kafka::extendsRecords)
+        .ifPresent(kafka -> json.set("kafka", kafka.json()));
     definition.roles().forEach(role -> json.withArrayProperty("roles").add(role));
     return json.toString();
   }

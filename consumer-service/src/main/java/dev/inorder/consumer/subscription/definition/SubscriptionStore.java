@@ -36,6 +36,8 @@ public final class SubscriptionStore {
       new OldestRelease(new ReleaseNumber(0, 5), "a replay by skip, seq or time");
 
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final OldestRelease EXTENDED_RECORDS =
+      new OldestRelease(ReleaseNumber.of("0.5"), "a Kafka subscription with headers or tombstones");
 
   private static final String LIST =
       """
@@ -284,6 +286,9 @@ public final class SubscriptionStore {
   }
 
   private void write(Transaction tx, Subscription wanted, String action) {
+    if (wanted.definition().kafka().filter(Definition.Kafka::extendsRecords).isPresent()) {
+      database.requireRelease(tx, EXTENDED_RECORDS);
+    }
     tx.changeOne(
         PUT,
         wanted.name(),

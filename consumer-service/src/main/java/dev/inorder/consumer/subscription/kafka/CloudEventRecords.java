@@ -3,15 +3,17 @@ package dev.inorder.consumer.subscription.kafka;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.consumer.subscription.definition.Definition.Kafka;
+import dev.inorder.consumer.subscription.definition.KafkaHeaders;
 import dev.inorder.consumer.subscription.queue.QueuedEvent;
+import dev.inorder.consumer.subscription.sender.Response;
 import dev.inorder.consumer.subscription.sender.Run;
 import dev.inorder.event.SourceId;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.http.Timestamp;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** Turns events into records, in the binary mode of CloudEvents' Kafka binding (publishing.md). */
@@ -27,9 +29,53 @@ final class CloudEventRecords {
     // A sequence counts within its source. A name may pass to another producer, but an ID may not.
     var origin = run.source().map(SourceId::value).or(first::sourceName);
     var source = origin.map("/sources/"::concat).orElse("") + "/flows/" + first.flow().encoded();
-    return IntStream.range(0, traces.size())
-        .mapToObj(i -> record(topic, source, run.events().get(i), traces.get(i)))
-        .toList();
+    List<ProducerRecord<String, String>> records = new ArrayList<>();
+    for (int i = 0; i < traces.size(); i++) {
+      var queued = run.events().get(i);
+      var record = record(topic, source, queued, traces.get(i));
+      destination
+          .headers()
+          .forEach((name, value) ->
+              record
+                  .headers()
+                  .add(name, KafkaHeaders.expand(value, it -> field(it, queued)).getBytes(UTF_8)));
+      records.add(record);
+      if (hasTombstone(queued, destination)) {
+        records.add(new ProducerRecord<>(topic, null, record.key(), null, record.headers()));
+      }
+    }
+    return records;
+  }
+
+  /**
+   * Turns the responses for a run's records into those for its events. An erasure is handled only
+   * together with its tombstone.
+   */
+  static List<Response> ofEvents(List<Response> responses, Run run, Kafka destination) {
+    List<Response> ofEvents = new ArrayList<>();
+    for (int next = 0; next < responses.size(); ) {
+      next += hasTombstone(run.events().get(ofEvents.size()), destination) ? 2 : 1;
+      ofEvents.add(responses.get(Math.min(next, responses.size()) - 1));
+    }
+    return ofEvents;
+  }
+
+  private static boolean hasTombstone(QueuedEvent queued, Kafka destination) {
+    return destination.hasTombstones() && queued.event().orElseThrow().kind().isErasure();
+  }
+
+  private static String field(KafkaHeaders.Field field, QueuedEvent queued) {
+    var event = queued.event().orElseThrow();
+    return switch (field) {
+      case KIND -> event.kind().value();
+      case TYPE -> event.kind().type().orElse("builtin");
+      case NAME -> event.kind().name();
+      case FLOW_ID -> queued.flow().value();
+      case EVENT_ID -> event.eventId().value();
+      case SEQ -> Long.toString(queued.seq());
+      case SCHEMA -> Integer.toString(event.schema());
+      case STATE -> queued.state();
+    };
   }
 
   /**

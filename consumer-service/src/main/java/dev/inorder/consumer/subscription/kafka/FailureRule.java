@@ -1,11 +1,12 @@
 package dev.inorder.consumer.subscription.kafka;
 
 import static dev.inorder.kafka.Brokers.isCausedBy;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.consumer.subscription.definition.Definition.Kafka;
 import dev.inorder.consumer.subscription.sender.Response;
 import dev.inorder.consumer.subscription.sender.Response.Result;
+import dev.inorder.consumer.subscription.topic.TopicStatus;
+import dev.inorder.consumer.subscription.topic.TopicStatus.Change;
 import dev.inorder.kafka.Brokers;
 import java.util.List;
 import java.util.Optional;
@@ -19,16 +20,13 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
-import org.apache.kafka.common.utils.Utils;
 
 /** Decides whether a failure of Kafka's client stalls one flow or the whole subscription. */
 record FailureRule(Brokers brokers, Kafka destination) {
   /** The response if the cause is a record or its topic, which leaves the producer usable. */
   Optional<Response> ofRejection(Throwable e, String topic) {
-    if (isCausedBy(e, UnknownTopicOrPartitionException.class)
-        || isCausedBy(e, TopicAuthorizationException.class)
-        || isCausedBy(e, InvalidTopicException.class)) {
-      var result = topic.equals(destination.topic()) ? Result.UNREACHABLE : Result.REJECTED;
+    if (isAboutTopic(e)) {
+      var result = destination.hasTopicPerType() ? Result.REJECTED : Result.UNREACHABLE;
       return Optional.of(Response.of(result, brokers.describe(e, topic)));
     }
     return isCausedBy(e, RecordTooLargeException.class)
@@ -38,9 +36,27 @@ record FailureRule(Brokers brokers, Kafka destination) {
         : Optional.empty();
   }
 
-  /** The response if a key's partition is offline. Waiting for it would hold up the other ones. */
-  Optional<Response> ofPartition(String key, List<PartitionInfo> partitions) {
-    int own = Utils.toPositive(Utils.murmur2(key.getBytes(UTF_8))) % partitions.size();
+  static boolean isAboutTopic(Throwable e) {
+    return isCausedBy(e, UnknownTopicOrPartitionException.class)
+        || isCausedBy(e, TopicAuthorizationException.class)
+        || isCausedBy(e, InvalidTopicException.class);
+  }
+
+  /** The response while a topic is not the remembered one. Other topics go on, if they can. */
+  Response ofHold(TopicStatus status) {
+    boolean hasOthers =
+        destination.hasTopicPerType() && status.change().orElseThrow() != Change.CLUSTER;
+    return Response.of(hasOthers ? Result.REJECTED : Result.UNREACHABLE, status.hold());
+  }
+
+  Response ofOtherCluster(String one, String other) {
+    return Response.of(
+        Result.UNREACHABLE,
+        "the clusters %s and %s have both responded at %s".formatted(one, other, brokers));
+  }
+
+  /** The response if a partition is offline. Waiting for it would hold up the other ones. */
+  Optional<Response> ofPartition(int own, List<PartitionInfo> partitions) {
     return partitions.stream()
         .filter(each -> each.partition() == own && each.leader() == null)
         .findAny()
@@ -53,12 +69,14 @@ record FailureRule(Brokers brokers, Kafka destination) {
 
   /** The response if a producer could not even ask for the topic's partitions. */
   Response ofConnect(Throwable e, String topic) {
-    return Response.of(
-        Result.UNREACHABLE,
-        isCausedBy(e, TimeoutException.class)
-            ? "no Kafka broker responded at %s; check the address, that one is running there, and security.protocol"
-                .formatted(brokers)
-            : brokers.describe(e, topic));
+    return Response.of(Result.UNREACHABLE, describeConnect(brokers, e, topic));
+  }
+
+  static String describeConnect(Brokers brokers, Throwable e, String topic) {
+    return isCausedBy(e, TimeoutException.class)
+        ? "no Kafka broker responded at %s; check the address, that one is running there, and security.protocol"
+            .formatted(brokers)
+        : brokers.describe(e, topic);
   }
 
   /**

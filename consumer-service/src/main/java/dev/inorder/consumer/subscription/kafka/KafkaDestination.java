@@ -2,9 +2,12 @@ package dev.inorder.consumer.subscription.kafka;
 
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Definition.Kafka;
+import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.sender.DestinationClient;
 import dev.inorder.consumer.subscription.sender.Response;
 import dev.inorder.consumer.subscription.sender.Run;
+import dev.inorder.consumer.subscription.topic.KafkaCluster;
+import dev.inorder.consumer.subscription.topic.Topics;
 import dev.inorder.kafka.Brokers;
 import dev.inorder.kafka.ClientCheck;
 import dev.inorder.kafka.KafkaProperties;
@@ -43,18 +46,30 @@ public final class KafkaDestination implements DestinationClient {
 
   private final Brokers brokers;
   private final Kafka destination;
+  private final TopicGuard guard;
   private @Nullable OrderedProducer producer;
   private boolean isClosed;
 
-  private KafkaDestination(Brokers brokers, Kafka destination) {
+  private KafkaDestination(Brokers brokers, Subscription subscription, Topics topics) {
     this.brokers = brokers;
-    this.destination = destination;
+    this.destination = subscription.definition().kafka().orElseThrow();
+    this.guard =
+        new TopicGuard(
+            topics.cluster().orElseThrow(),
+            topics.memoryOf(subscription),
+            new FailureRule(brokers, destination));
   }
 
-  public static DestinationClient of(Optional<Brokers> brokers, Kafka destination) {
+  public static DestinationClient of(
+      Optional<Brokers> brokers, Subscription subscription, Topics topics) {
     return brokers.isPresent()
-        ? new KafkaDestination(brokers.get(), destination)
+        ? new KafkaDestination(brokers.get(), subscription, topics)
         : new Refused("kafka " + Kafka.NEEDS_BROKERS);
+  }
+
+  /** A method reference would load Kafka's client even without brokers. */
+  public static Optional<KafkaCluster> cluster(Optional<Brokers> brokers) {
+    return brokers.isPresent() ? Optional.of(AdminLookups.of(brokers.get())) : Optional.empty();
   }
 
   /** Reads {@code CONSUMER_KAFKA} and {@code CONSUMER_KAFKA_PROPERTIES}. */
@@ -84,7 +99,13 @@ public final class KafkaDestination implements DestinationClient {
   @Override
   public List<Response> send(Run run, List<Optional<String>> traces, Runnable onDoubt) {
     var records = CloudEventRecords.of(run, traces, destination);
-    return producer().map(open -> open.publish(records)).orElse(List.of(CLOSED));
+    var responses = producer().map(open -> guard.publish(open, records)).orElse(List.of(CLOSED));
+    return CloudEventRecords.ofEvents(responses, run, destination);
+  }
+
+  @Override
+  public void reset() {
+    guard.memory().reload();
   }
 
   private synchronized Optional<OrderedProducer> producer() {
@@ -94,7 +115,7 @@ public final class KafkaDestination implements DestinationClient {
       settings.putIfAbsent(ProducerConfig.BUFFER_MEMORY_CONFIG, BUFFER_BYTES);
       settings.putIfAbsent(ProducerConfig.METADATA_MAX_AGE_CONFIG, METADATA_AGE_MS);
       settings.put(ProducerConfig.MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION, 1);
-      producer = new OrderedProducer(settings, new FailureRule(brokers, destination));
+      producer = new OrderedProducer(settings, guard.rule());
     }
     return Optional.ofNullable(producer);
   }

@@ -1,5 +1,7 @@
 package dev.inorder.consumer.subscription.kafka;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.inorder.consumer.subscription.sender.Response;
 import dev.inorder.kafka.Brokers;
 import dev.inorder.kafka.PortCheck;
@@ -8,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -20,6 +23,10 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.ClusterResource;
+import org.apache.kafka.common.ClusterResourceListener;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,40 +38,69 @@ import org.jspecify.annotations.Nullable;
  */
 final class OrderedProducer {
   /** Opening and closing can wait for the network in ways that pin a virtual thread on Java 21. */
-  private static final Executor BACKGROUND =
-      work -> Thread.ofPlatform().name("kafka").daemon().start(work);
+  static final Executor BACKGROUND = work -> Thread.ofPlatform().name("kafka").daemon().start(work);
 
   private final CompletableFuture<Producer<String, String>> producer;
   private final FailureRule rule;
   private final Map<String, TopicState> topics = new ConcurrentHashMap<>();
   private final AtomicReference<@Nullable Response> abortedBy = new AtomicReference<>();
   private volatile boolean isClosed;
+  private volatile String cluster = "";
 
   OrderedProducer(Map<String, Object> settings, FailureRule rule) {
     this.rule = rule;
     this.producer = CompletableFuture.supplyAsync(() -> open(settings, rule.brokers()), BACKGROUND);
   }
 
-  private static Producer<String, String> open(Map<String, Object> settings, Brokers brokers) {
+  private Producer<String, String> open(Map<String, Object> settings, Brokers brokers) {
+    requireBroker(brokers);
+    return new KafkaProducer<>(settings, new ClusterListener(), new StringSerializer());
+  }
+
+  static void requireBroker(Brokers brokers) {
     if (!PortCheck.run(brokers, Brokers.LONGEST_WAIT_MS)) {
       throw new org.apache.kafka.common.errors.TimeoutException();
     }
-    return new KafkaProducer<>(settings);
   }
 
-  /** Returns a response for each of one flow's records, up to the first that has failed. */
-  List<Response> publish(List<ProducerRecord<String, String>> records) {
-    var name = records.getFirst().topic();
-    var topic = topics.computeIfAbsent(name, ignored -> new TopicState());
+  /** Looks up a topic, which the brokers may then create. Returns the response if that fails. */
+  Optional<Response> prepare(String topic) {
     try {
-      var partitions = topic.require(() -> producer.join().partitionsFor(name));
-      var offline = rule.ofPartition(records.getFirst().key(), partitions);
-      if (offline.isPresent()) {
-        return List.of(offline.get());
-      }
+      state(topic).refresh(() -> producer.join().partitionsFor(topic));
+      return Optional.empty();
     } catch (RuntimeException e) {
-      return List.of(rule.ofRejection(e, name).orElseGet(() -> abort(rule.ofConnect(e, name))));
+      return rule.ofRejection(e, topic).or(() -> Optional.of(abort(rule.ofConnect(e, topic))));
     }
+  }
+
+  /** The ID of the only cluster that it writes to. It is known once a topic is prepared. */
+  String cluster() {
+    return cluster;
+  }
+
+  private TopicState state(String topic) {
+    return topics.computeIfAbsent(topic, ignored -> new TopicState());
+  }
+
+  /**
+   * Returns a response for each of one flow's records, up to the first that has failed. Their topic
+   * must be prepared.
+   *
+   * @param partitions how many the flows are spread over, with the hash of Kafka's own partitioner
+   */
+  List<Response> publish(List<ProducerRecord<String, String>> unplaced, int partitions) {
+    var name = unplaced.getFirst().topic();
+    var key = unplaced.getFirst().key();
+    int partition = Utils.toPositive(Utils.murmur2(key.getBytes(UTF_8))) % partitions;
+    var topic = state(name);
+    var offline = rule.ofPartition(partition, topic.partitions());
+    if (offline.isPresent()) {
+      return List.of(offline.get());
+    }
+    var records =
+        unplaced.stream()
+            .map(each -> new ProducerRecord<>(name, partition, key, each.value(), each.headers()))
+            .toList();
     List<Response> responses = new ArrayList<>();
     while (responses.size() < records.size()) {
       for (var write : start(records.subList(responses.size(), records.size()), topic)) {
@@ -85,8 +121,7 @@ final class OrderedProducer {
       List<ProducerRecord<String, String>> records, TopicState topic) {
     List<CompletableFuture<Response>> writes = new ArrayList<>();
     for (var record : records) {
-      boolean isLast =
-          !topic.hasTaken(record.value().length()) || writes.size() == records.size() - 1;
+      boolean isLast = !topic.hasTaken(size(record)) || writes.size() == records.size() - 1;
       var write = new Write(record, topic, isLast);
       writes.add(write.response);
       try {
@@ -99,6 +134,11 @@ final class OrderedProducer {
       }
     }
     return writes;
+  }
+
+  /** A tombstone has no value. */
+  private static int size(ProducerRecord<String, String> record) {
+    return record.value() == null ? 0 : record.value().length();
   }
 
   private Response await(CompletableFuture<Response> write, String topic) {
@@ -133,6 +173,23 @@ final class OrderedProducer {
     }
   }
 
+  /**
+   * Closes the producer before it retries records in another cluster. Kafka's client tells its
+   * serialisers of the cluster, on the I/O thread.
+   */
+  private final class ClusterListener extends StringSerializer implements ClusterResourceListener {
+    @Override
+    public void onUpdate(ClusterResource resource) {
+      var id = Objects.requireNonNullElse(resource.clusterId(), cluster);
+      if (cluster.isEmpty()) {
+        cluster = id;
+      } else if (!cluster.equals(id)) {
+        abort(rule.ofOtherCluster(cluster, id));
+        OrderedProducer.this.close();
+      }
+    }
+  }
+
   private final class Write implements Callback {
     private final CompletableFuture<Response> response = new CompletableFuture<>();
     private final Thread writer = Thread.currentThread();
@@ -149,7 +206,7 @@ final class OrderedProducer {
     @Override
     public void onCompletion(RecordMetadata ignored, @Nullable Exception e) {
       if (e == null) {
-        topic.confirmed(record.value().length());
+        topic.confirmed(size(record));
         response.complete(Response.SUCCESS);
       } else {
         fail(e);

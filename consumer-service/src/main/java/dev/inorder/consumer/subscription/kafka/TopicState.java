@@ -1,8 +1,10 @@
 package dev.inorder.consumer.subscription.kafka;
 
 import dev.inorder.kit.service.Mutex;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.apache.kafka.common.PartitionInfo;
 import org.jspecify.annotations.Nullable;
 
 /** What one producer has learned about a topic. */
@@ -11,16 +13,18 @@ final class TopicState {
   private final AtomicInteger largestConfirmed = new AtomicInteger();
   private volatile @Nullable RuntimeException failure;
   private volatile boolean isRetrying;
+  private volatile List<PartitionInfo> partitions = List.of();
 
   /**
    * Runs a lookup of the topic, which takes seconds if it fails. While one thread retries it, the
    * others get the last failure at once, so that a missing topic does not hold up the other topics.
    */
-  <T> T require(Supplier<T> lookup) {
+  void refresh(Supplier<List<PartitionInfo>> lookup) {
     try (var held = lock.hold()) {
       var last = failure;
       if (last == null) {
-        return run(lookup);
+        run(lookup);
+        return;
       }
       if (isRetrying) {
         throw last;
@@ -28,21 +32,24 @@ final class TopicState {
       isRetrying = true;
     }
     try {
-      return run(lookup);
+      run(lookup);
     } finally {
       isRetrying = false;
     }
   }
 
-  private <T> T run(Supplier<T> lookup) {
+  private void run(Supplier<List<PartitionInfo>> lookup) {
     try {
-      var result = lookup.get();
+      partitions = lookup.get();
       failure = null;
-      return result;
     } catch (RuntimeException e) {
       failure = e;
       throw e;
     }
+  }
+
+  List<PartitionInfo> partitions() {
+    return partitions;
   }
 
   void confirmed(int size) {

@@ -1,5 +1,7 @@
 package dev.inorder.consumer.subscription.queue;
 
+import dev.inorder.consumer.subscription.definition.KindPatterns;
+import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.event.FlowId;
 import java.time.Instant;
 import java.util.List;
@@ -88,6 +90,14 @@ public record Replay(
   /** Whether it has a filter that release 0.4 does not know. */
   public boolean hasNewFilter() {
     return only == Only.SKIPPED || !seqs.equals(Range.ALL) || !times.equals(Range.ALL);
+  }
+
+  /** Whether it can deliver an event of a flow without the later ones. */
+  public boolean mayOmitLatest(Subscription subscription) {
+    return only != Only.ANY
+        || seqs.last < Long.MAX_VALUE
+        || times.last < Long.MAX_VALUE
+        || !KindPatterns.coversAll(kinds, subscription.definition().kinds());
   }
 
   /** The selection in words, for the audit log. */

@@ -31,6 +31,9 @@ public interface DestinationClient extends AutoCloseable {
    */
   List<Response> send(Run run, List<Optional<String>> traces, Runnable onDoubt);
 
+  /** Forgets what it has read about the subscription, which may have changed. */
+  default void reset() {}
+
   default void checkIdleConnections() {}
 
   /** Ends the runs in flight, if closing would let them finish. */

@@ -313,6 +313,7 @@ final class EventSender implements Sender {
     try (var held = lock.hold()) {
       window.dropWaiting();
       breaker.probeNow();
+      client.reset();
       expectsRetries = true;
       var old = definition;
       definition = runner.subscription().definition();

@@ -10,6 +10,7 @@ import dev.inorder.fixtures.FreePort;
 import dev.inorder.kafka.Brokers;
 import dev.inorder.kit.service.Settings;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.management.JMException;
+import javax.management.ObjectName;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -96,22 +99,76 @@ class BrokerFaultTest extends KafkaFixture {
     assertThat(orders.records()).hasSize(600);
   }
 
+  /** The record waits in the producer, which sends it to the new topic and gets it confirmed. */
   @Test
-  void deletedTopicConfirmsNothing() {
-    subscribe("events", kafka("log").replace("}", ",\"timeout_ms\":1000}"));
+  void confirmationFromARecreatedTopicDoesNotCount() throws IOException {
+    restartWith(BROKER.address(), "linger.ms=5000");
+    publishTo("log");
     apply(logged("A", 1));
     awaitHandled("events");
+
+    apply(logged("A", 2));
+    eventually(() -> assertThat(isBuffering()).isTrue());
     log.delete();
-    eventually(() ->
-        assertThat(log.administer(admin -> admin.listTopics().names()).contains(log.name()))
-            .isFalse());
-
-    apply(logged("A", 2), logged("A", 3));
-
-    awaitText("/reason", "does not exist");
     log.create();
+
+    awaitText("/reason", "created again");
+    assertThat(seqs(log, "A")).containsExactly("1>2");
+    assertThat(status("events").path("lag").asInt()).isOne();
+  }
+
+  /** Whether one of this process's producers has a record that it has not sent yet. */
+  private static boolean isBuffering() throws JMException {
+    var beans = ManagementFactory.getPlatformMBeanServer();
+    for (var name :
+        beans.queryNames(new ObjectName("kafka.producer:type=producer-metrics,*"), null)) {
+      if (!beans
+          .getAttribute(name, "buffer-available-bytes")
+          .equals(beans.getAttribute(name, "buffer-total-bytes"))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Test
+  void permissionToWriteIsEnoughToNoticeAndAcceptAChange() throws IOException {
+    grant(AclOperation.WRITE);
+    logIn("madeup");
+    publishTo("log");
+    apply(logged("A", 1));
     awaitHandled("events");
-    assertThat(seqs(log, "A").stream().distinct()).containsExactly("1>2", "2>3");
+
+    log.grow(5);
+    awaitChangedTopics(1);
+    accept("partitions", "");
+    apply(logged("A", 2));
+    awaitHandled("events");
+
+    assertThat(replayWarnings(",'kinds':['log.noted']"))
+        .contains("cannot be read", "lacks the permission DescribeConfigs");
+  }
+
+  @Test
+  void partialReplayIntoACompactedTopicWarns() {
+    topic("order").create();
+    publishTo("{type}");
+    apply(logged("A", 1), event("O", 1, "order.placed", "{}"));
+    awaitHandled("events");
+    assertThat(replayWarnings(",'missed':true")).isEmpty();
+
+    log.configure("cleanup.policy", "compact,delete");
+
+    assertThat(replayWarnings(",'missed':true")).contains(log.name() + " is compacted");
+    assertThat(replayWarnings(",'kinds':['order.placed']")).isEmpty();
+    assertThat(replayWarnings(",'flow_id':'A'")).isEmpty();
+    assertThat(act("events/replay", ",'kinds':['log.noted']").path("warnings")).hasSize(1);
+  }
+
+  private String replayWarnings(String members) {
+    var plan = act("events/replay", ",'dry_run':true" + members);
+    assertThat(plan.has("events")).as("%s", plan).isTrue();
+    return plan.path("warnings").toString();
   }
 
   @Test
@@ -170,24 +227,19 @@ class BrokerFaultTest extends KafkaFixture {
   }
 
   @Test
-  void offlinePartitionRejectsExactlyTheFlowsThatKafkaPutsInIt() {
-    applyFlows("Zoë", 40);
-    publishTo("log");
-    awaitHandled("events");
+  void offlinePartitionRejectsOnlyItsOwnFlows() {
     var rule =
         new FailureRule(
             new Brokers(BROKER.address(), Map.of()),
-            new Definition.Kafka(log.name(), Duration.ZERO));
+            new Definition.Kafka(log.name(), Duration.ZERO, Map.of(), false));
     var partitions =
         Stream.of(3, 0, 2, 1)
             .map(i ->
                 new PartitionInfo(log.name(), i, i == 1 ? null : new Node(1, "a", 1), null, null))
             .toList();
 
-    assertThat(log.records())
-        .anyMatch(record -> record.partition() == 1)
-        .allMatch(record ->
-            rule.ofPartition(record.key(), partitions).isPresent() == (record.partition() == 1));
+    assertThat(IntStream.range(0, 4).filter(i -> rule.ofPartition(i, partitions).isPresent()))
+        .containsExactly(1);
   }
 
   @Test

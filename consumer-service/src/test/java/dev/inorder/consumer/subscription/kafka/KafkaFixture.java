@@ -3,6 +3,8 @@ package dev.inorder.consumer.subscription.kafka;
 import static dev.inorder.fixtures.kafka.ScratchTopic.header;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.inorder.consumer.Metrics;
 import dev.inorder.consumer.subscription.SubscriptionFixture;
 import dev.inorder.fixtures.kafka.KafkaBroker;
 import dev.inorder.fixtures.kafka.ScratchTopic;
@@ -63,6 +65,29 @@ abstract class KafkaFixture extends SubscriptionFixture {
 
   static String sized(String flow, int seq, int bytes) {
     return event(flow, seq, "log.noted", "{\"text\":\"" + "x".repeat(bytes) + "\"}");
+  }
+
+  JsonNode accept(String change, String members) {
+    return act("events/topics/accept", ",'change':'%s'%s".formatted(change, members));
+  }
+
+  JsonNode topics() {
+    return consumer.get("/subscriptions/events/topics").body().path("items");
+  }
+
+  /** Waits for the status and the metric, neither of which asks the brokers. */
+  void awaitChangedTopics(int count) {
+    eventually(() -> {
+      assertThat(status("events").path("changed_topics")).hasSize(count);
+      assertThat(
+              Metrics.of(consumer)
+                  .value("inorder_subscription_changed_topics{subscription=\"events\"}"))
+          .isEqualTo(count);
+    });
+  }
+
+  String oldestRelease() {
+    return consumer.tables().rows("SELECT oldest_release FROM identity").toString();
   }
 
   void awaitText(String pointer, String... parts) {

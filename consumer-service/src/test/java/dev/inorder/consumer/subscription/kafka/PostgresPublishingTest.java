@@ -4,6 +4,7 @@ import static dev.inorder.fixtures.kafka.ScratchTopic.header;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.inorder.consumer.RunningConsumer;
 import dev.inorder.fixtures.Engine;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,6 +66,26 @@ class PostgresPublishingTest extends KafkaFixture {
       }
     }
     return ids;
+  }
+
+  @Test
+  void replicaThatNeverWroteNoticesAChangeAndFollowsAnotherOnesDecision() {
+    try (var idle = RunningConsumer.with(settings, InstantSource.system())) {
+      publishTo("log");
+      apply(logged("A", 1));
+      awaitHandled("events");
+      log.grow(5);
+      awaitChangedTopics(1);
+      eventually(() ->
+          assertThat(idle.get("/subscriptions/events").body().path("changed_topics")).hasSize(1));
+
+      idle.post(
+          "/subscriptions/events/topics/accept", BY.replace("}", ",\"change\":\"partitions\"}"));
+      apply(logged("A", 2));
+
+      awaitHandled("events");
+      awaitChangedTopics(0);
+    }
   }
 
   @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.inorder.fixtures.kafka.KafkaBroker;
+import dev.inorder.fixtures.kafka.ScratchTopic;
 import dev.inorder.kit.http.Route;
 import dev.inorder.system.api.Description.Operation;
 import java.net.InetAddress;
@@ -12,6 +14,7 @@ import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -46,7 +49,11 @@ class OpenApiTest {
   @Test
   void theConsumerIsWhatItSays() throws Exception {
     var database = folder.resolve("consumer.db");
-    try (var consumer = Served.consumer(database, 2, Served.KNOWN);
+    var broker = KafkaBroker.begin();
+    var settings = new HashMap<>(Served.KNOWN);
+    settings.put("CONSUMER_KAFKA", broker.address());
+    try (broker;
+        var consumer = Served.consumer(database, 2, settings);
         var inspection = new Inspection(consumer)) {
       inspect(consumer, inspection, "consumer.requests");
       InProcessStack.damage("jdbc:sqlite:" + database, "inbox", "B2");
@@ -54,6 +61,7 @@ class OpenApiTest {
       park(database);
       inspection.ask(Asked.read("consumer-upstreams.requests"));
       subscribe(database, inspection);
+      changeTopic(new ScratchTopic(broker, "shop").create(), inspection);
       breakDown(database, inspection);
       compare(inspection);
     }
@@ -134,6 +142,21 @@ class OpenApiTest {
     } finally {
       receiver.stop(0);
     }
+  }
+
+  private static void changeTopic(ScratchTopic topic, Inspection inspection) throws Exception {
+    var mail = "/subscriptions/mail";
+    ask(
+        inspection,
+        "PUT " + mail + " {\"from\":\"beginning\",\"kafka\":{\"topic\":\"shop\"}} -> 201 created");
+    await().until(() -> !topic.records().isEmpty());
+    topic.grow(5);
+    inspection.ask(Asked.read("consumer-topics.requests"));
+    topic.broker().kill();
+    ask(inspection, "GET " + mail + "/topics -> 502 kafka_unavailable");
+    var accept = "{\"actor\":\"anna\",\"reason\":\"again\",\"change\":\"cluster\"}";
+    ask(inspection, "POST " + mail + "/topics/accept " + accept + " -> 502 kafka_unavailable");
+    ask(inspection, "DELETE " + mail + " -> 200 deleted");
   }
 
   /** An event is applied while the subscription lacks its kind. */

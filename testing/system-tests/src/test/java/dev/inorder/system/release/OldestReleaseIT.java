@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.PostgresServer;
+import dev.inorder.fixtures.kafka.KafkaBroker;
+import dev.inorder.fixtures.kafka.ScratchTopic;
 import dev.inorder.launcher.stack.NodeProcess;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.OldestRelease;
@@ -140,6 +142,40 @@ class OldestReleaseIT {
     awaitWarning("or newer for its tables, but a replica of Inorder 0.3 at 127.0.0.1");
   }
 
+  @Test
+  @EnabledIf(HAS_POSTGRES)
+  void previousReleaseNeverPublishesWithoutTheOwnHeaders() {
+    try (var broker = KafkaBroker.begin()) {
+      var topic = new ScratchTopic(broker, "shop").create();
+      var previous = node(Engine.POSTGRES, "kafka: " + broker.address());
+      var current = node(Engine.POSTGRES, "kafka: " + broker.address());
+      start(current, CURRENT.home());
+      var definition = "{\"kafka\":{\"topic\":\"shop\",\"headers\":{\"eventType\":\"{kind}\"}}}";
+      assertThat(current.consumer().put("/subscriptions/events", definition).status())
+          .isEqualTo(201);
+      current.close();
+      assertThatThrownBy(() -> start(previous, PREVIOUS.home())).hasMessage("node did not start");
+      assertThat(log).anyMatch(line -> line.contains("was written by a newer version"));
+
+      // This stands for a replica that has started just before the first use.
+      try (var database = openConsumer(current)) {
+        database.write(tx ->
+            tx.change(
+                "UPDATE identity SET oldest_release = '0.4', version = ?",
+                ConsumerSchema.POSTGRES.versionOf(ReleaseNumber.of("0.4"))));
+      }
+      previous.startFrom(PREVIOUS.home());
+      await().until(() -> log.stream().anyMatch(line -> line.contains("cannot be combined with")));
+      previous.close();
+
+      start(current, CURRENT.home());
+      append(current, 1);
+      await().until(() -> !topic.records().isEmpty());
+      assertThat(ScratchTopic.header(topic.records().getFirst(), "eventType"))
+          .isEqualTo("log.noted");
+    }
+  }
+
   private void awaitWarning(String text) {
     await()
         .until(() -> log.stream().anyMatch(line -> line.contains("WARN") && line.contains(text)));
@@ -188,7 +224,7 @@ class OldestReleaseIT {
   }
 
   /** On PostgreSQL, a test's nodes are replicas of each other. */
-  private NodeProcess node(Engine engine) {
+  private NodeProcess node(Engine engine, String... keys) {
     if (engine == Engine.POSTGRES && url.isEmpty()) {
       url = ReleasedData.newDatabase();
     }
@@ -202,8 +238,11 @@ class OldestReleaseIT {
             });
     nodes.add(node);
     node.configure(
-        "flows: %s\nupstreams: {shop: {from: beginning}}\n%s"
-            .formatted(Release.V0_3.file("flows"), url.isEmpty() ? "" : "database: " + url));
+        "flows: %s\nupstreams: {shop: {from: beginning}}\n%s\n%s"
+            .formatted(
+                Release.V0_3.file("flows"),
+                url.isEmpty() ? "" : "database: " + url,
+                String.join("\n", keys)));
     return node;
   }
 }
