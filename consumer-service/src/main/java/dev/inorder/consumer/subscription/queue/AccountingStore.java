@@ -129,15 +129,16 @@ public final class AccountingStore {
   /** Stores a replay for the subscription's runner. Returns false if another is still queueing. */
   public boolean start(Replay replay, Replay.Plan plan) {
     return database.writeReadCommitted(tx -> {
-      var unused = lock.apply(tx);
+      var queue = lock.apply(tx);
       tx.lock("deletion");
       if (replay.hasNewFilter()) {
         database.requireRelease(tx, SubscriptionStore.REPLAY_FILTERS);
       }
       SubscriptionFeedTable.setHasWork(tx, id, true);
       var events = events(tx);
-      return ReplayTable.add(
-          tx, id, events.start(replay, plan.isComplete() ? plan.events() : events.stored()));
+      return queue
+          .replayPage()
+          .store(events.start(replay, plan.isComplete() ? plan.events() : events.stored()));
     });
   }
 

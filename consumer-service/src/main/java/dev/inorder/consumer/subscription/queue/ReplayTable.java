@@ -4,6 +4,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,14 +19,14 @@ final class ReplayTable {
   private static final String FIND =
       """
       SELECT only_flow, kinds, only_missed, flow_id, seq, events - queued, only_skipped,
-        coalesce(first_seq, 0), coalesce(last_seq, ?2), coalesce(first_at, 0), coalesce(last_at, ?2)
+        coalesce(first_seq, 0), coalesce(last_seq, ?2), coalesce(first_at, 0), coalesce(last_at, ?2), started_at
       FROM subscription_replay WHERE subscription = ?1\
       """;
   private static final String ADD =
       """
       INSERT INTO subscription_replay (subscription, only_flow, kinds, only_missed, only_skipped,
-        first_seq, last_seq, first_at, last_at, flow_id, seq, events, queued)
-      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0) ON CONFLICT DO NOTHING\
+        first_seq, last_seq, first_at, last_at, flow_id, seq, events, started_at, queued)
+      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0) ON CONFLICT DO NOTHING\
       """;
   private static final String MOVE =
       "UPDATE subscription_replay SET flow_id = ?, seq = ?, queued = queued + ? WHERE subscription = ?";
@@ -37,13 +38,20 @@ final class ReplayTable {
    * A replay, and the event from which it continues backwards.
    *
    * @param left an estimate of the events that it has yet to queue
+   * @param startedAt empty unless this release has stored it
    */
-  record Job(Replay replay, String flow, long seq, long left) {}
+  record Job(Replay replay, String flow, long seq, long left, Optional<Instant> startedAt) {}
 
   static Optional<Job> find(Snapshot view, long id) {
     return view.find(
         FIND,
-        row -> new Job(replay(row), row.text(4), row.integer(5), Math.max(1, row.integer(6))),
+        row ->
+            new Job(
+                replay(row),
+                row.text(4),
+                row.integer(5),
+                Math.max(1, row.integer(6)),
+                row.time(12)),
         id,
         Long.MAX_VALUE);
   }
@@ -62,7 +70,7 @@ final class ReplayTable {
   }
 
   /** Returns false if the subscription already has a replay. */
-  static boolean add(Transaction tx, long id, Job job) {
+  static boolean add(Transaction tx, long id, Job job, Instant now) {
     var replay = job.replay;
     var flow = replay.flow().map(FlowId::value);
     return tx.change(
@@ -78,7 +86,8 @@ final class ReplayTable {
             replay.times().last(),
             job.flow,
             job.seq,
-            job.left)
+            job.left,
+            now.toEpochMilli())
         == 1;
   }
 

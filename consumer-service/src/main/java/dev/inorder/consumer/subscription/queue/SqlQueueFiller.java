@@ -95,7 +95,9 @@ record SqlQueueFiller(
     }
     var replay = ReplayTable.find(tx, subscription.id());
     if (replay.isPresent()) {
-      return replayPage().queue(replay.get(), feed.position());
+      // Readers tell replays apart by their time, so a page that a restore repeats must keep it.
+      return new SqlReplayPage(tx, subscription, replay.get().startedAt().orElse(now))
+          .queue(replay.get(), feed.position());
     }
     if (!history.hasRemovedKindAfter(feed.position())) {
       SubscriptionFeedTable.setHasWork(tx, subscription.id(), false);

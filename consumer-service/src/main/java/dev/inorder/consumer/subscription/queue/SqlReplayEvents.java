@@ -109,7 +109,8 @@ record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
         replay,
         replay.flow().map(FlowId::value).orElseGet(() -> view.one(LAST_FLOW, row -> row.text(1))),
         Long.MAX_VALUE,
-        events);
+        events,
+        Optional.empty());
   }
 
   /** Counts the events of some kinds among the latest effects. */
@@ -144,7 +145,9 @@ record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
       if (isComplete || counted >= Backlog.COUNTED_UP_TO || System.nanoTime() - deadline > 0) {
         return plan.plus(notStored(0, isComplete));
       }
-      job = new Job(replay, page.getLast().event.flow(), page.getLast().event.seq(), 0);
+      job =
+          new Job(
+              replay, page.getLast().event.flow(), page.getLast().event.seq(), 0, Optional.empty());
     }
   }
 

@@ -145,6 +145,11 @@ final class SqlReplayPage {
     this.now = now;
   }
 
+  /** Returns false if the subscription already has a replay. */
+  boolean store(ReplayTable.Job job) {
+    return ReplayTable.add(tx, id, job, now);
+  }
+
   /** Queues the next page, or its part before a flow that a worker holds. */
   Filled queue(ReplayTable.Job job, long read) {
     // A worker may hold the flow for long, so each retry has to be cheap.

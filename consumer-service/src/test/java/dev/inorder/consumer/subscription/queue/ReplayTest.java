@@ -77,5 +77,8 @@ class ReplayTest extends KindFixture {
     allowQueueing();
     eventually(() -> assertThat(receiver.steps()).startsWith("A1", "A2", "A3"));
     awaitStatus("s", "/lag", 1_198);
+    assertThat(consumer.tables().rows("SELECT DISTINCT replayed_at FROM subscription_event"))
+        .as("the times of its pages")
+        .hasSize(1);
   }
 }
