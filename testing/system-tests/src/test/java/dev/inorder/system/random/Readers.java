@@ -16,6 +16,7 @@ import dev.inorder.system.handlers.RepeatRule;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,9 @@ import org.postgresql.ds.PGSimpleDataSource;
 final class Readers implements AutoCloseable {
   private final Map<String, Reader> readers = new LinkedHashMap<>();
   private final List<AutoCloseable> running = new ArrayList<>();
+  private final Map<String, Integer> forgotten = new HashMap<>();
   private final String url;
+  private volatile int longestMessage = Integer.MAX_VALUE;
 
   private record Reader(String destination, Callable<List<Entry>> log) {}
 
@@ -42,13 +45,22 @@ final class Readers implements AutoCloseable {
 
   void addWebhook(Path log) throws IOException {
     int port = FreePort.find();
-    running.add(new Receiver(port, log, ignored -> true));
+    running.add(new Receiver(port, log, body -> body.length() <= longestMessage));
     readers.put("webhook", new Reader("," + Receiver.webhook(port), () -> ReceiverLog.read(log)));
   }
 
   void addTopic(ScratchTopic topic) {
     var destination = ",\"kafka\":{\"topic\":\"%s\"}".formatted(topic.name());
-    readers.put("kafka", new Reader(destination, () -> ReceiverLog.read(topic)));
+    // Partitions have no common order, so this keeps the one in which the records were first read.
+    List<Entry> log = new ArrayList<>();
+    Callable<List<Entry>> readOn =
+        () -> {
+          var unread = new ArrayList<>(ReceiverLog.read(topic));
+          log.forEach(unread::remove);
+          log.addAll(unread);
+          return log;
+        };
+    readers.put("kafka", new Reader(destination, readOn));
   }
 
   /** Adds a handler that forwards the values which the manual lists. */
@@ -61,6 +73,20 @@ final class Readers implements AutoCloseable {
             .external()
             .start());
     readers.put("forward", new Reader("", () -> List.copyOf(log)));
+  }
+
+  /** Makes the webhook and the forwarder fail at longer messages. */
+  void limit(int length) {
+    longestMessage = length;
+  }
+
+  /**
+   * Empties the readers' tables and {@code seen}, after they have read all that they were given.
+   */
+  void empty() throws Exception {
+    for (var name : subscriptions()) {
+      forgotten.put(name, received(name).size());
+    }
   }
 
   Set<String> subscriptions() {
@@ -78,7 +104,9 @@ final class Readers implements AutoCloseable {
 
   /** The payloads that a reader has processed in each flow. History is marked as such. */
   Map<String, List<String>> processed(String name) throws Exception {
-    return RepeatRule.processed(url, received(name)).stream()
+    var log = received(name);
+    return RepeatRule.processed(url, log.subList(forgotten.getOrDefault(name, 0), log.size()))
+        .stream()
         .collect(groupingBy(Entry::flow, mapping(Readers::effect, toList())));
   }
 
@@ -87,7 +115,7 @@ final class Readers implements AutoCloseable {
         + (entry.body().path("is_history").asBoolean() ? " as history" : "");
   }
 
-  private static Entry forwarded(ReceivedEvent event) throws IOException {
+  private Entry forwarded(ReceivedEvent event) throws IOException {
     var text =
         """
         {"source":"%s","event":{"event_id":"%s","flow_id":"%s","kind":"%s","payload":%s,"seq":%d},"replayed_at":"%s","is_history":%b}\
@@ -101,6 +129,9 @@ final class Readers implements AutoCloseable {
                 event.seq(),
                 Objects.toString(event.replayedAt(), ""),
                 event.isHistory());
+    if (text.length() > longestMessage) {
+      throw new IOException("the message is too long");
+    }
     return new Entry(true, event.eventId(), text, new ObjectMapper().readTree(text));
   }
 

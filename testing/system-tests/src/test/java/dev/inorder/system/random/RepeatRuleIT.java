@@ -36,7 +36,10 @@ class RepeatRuleIT {
     RECOVER_FROM_READER(Shop::restoreAndRecover),
     REUSE_SEQS(Shop::restoreAndReuseSeqs),
     REPLAY_MISS_AGAIN_AFTER_RESTORE(Shop::replayMissAgainAfterRestore),
-    RESTORE_QUEUED_REPLAY(Shop::restoreQueuedReplay);
+    RESTORE_QUEUED_REPLAY(Shop::restoreQueuedReplay),
+    SKIP_AND_REPLAY(Shop::skipAndReplay),
+    REBUILD(Shop::rebuildOverAKill),
+    ADD_PARTITION(Shop::addPartition);
 
     @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
     private final Step<Shop> step;

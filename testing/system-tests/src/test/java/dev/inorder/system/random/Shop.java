@@ -29,6 +29,7 @@ import org.awaitility.core.ConditionFactory;
 final class Shop implements AutoCloseable {
   private static final List<String> FLOWS = List.of("A", "B", "C");
   private static final String ALL_KINDS = "\"log.noted\",\"log.rare\"";
+  private static final int SMALL_MESSAGE = 4_000;
 
   final Readers readers;
 
@@ -45,6 +46,7 @@ final class Shop implements AutoCloseable {
   private final Path folder;
   private final Random random;
   private int numbers;
+  private int partitions = 4;
 
   Shop(Engine engine, Path folder, PostgresServer server, KafkaBroker broker, Random random) {
     server.query(Database.ROLES);
@@ -139,6 +141,65 @@ final class Shop implements AutoCloseable {
     restore.run();
   }
 
+  /** The skipped event is no history, so it arrives alone and after its successor. */
+  void skipAndReplay() throws Exception {
+    verify();
+    var flow = anyFlow();
+    limitMessages(SMALL_MESSAGE);
+    var skipped = append(flow, "log.noted", "x".repeat(SMALL_MESSAGE));
+    int seq = stored.get(flow).size();
+    for (var name : readers.subscriptions()) {
+      await(name + " skips")
+          .until(
+              () ->
+                  shop.consumer()
+                      .post(
+                          "/subscriptions/%s/flows/%s/skip?source=shop".formatted(name, flow),
+                          Stage.signed("\"seq\":" + seq)),
+              reply -> reply.body().path("result").asText().equals("skipped"));
+    }
+    appendToEachFlow();
+    verify();
+    limitMessages(1 << 20);
+    act("replay", Stage.signed("\"skipped\":true"));
+    expected.get(flow).add(skipped);
+  }
+
+  /** Follows the manual's script. The events that were still waiting are no history. */
+  void rebuildOverAKill() throws Exception {
+    verify();
+    for (var name : readers.subscriptions()) {
+      shop.run("subscriptions", "pause", name, "--reason=test", "--timeout=120");
+    }
+    readers.empty();
+    expected.values().forEach(List::clear);
+    FLOWS.forEach(this::expectHistory);
+    appendToEachFlow();
+    for (var name : readers.subscriptions()) {
+      shop.run("subscriptions", "rebuild", name, "--reason=test", "--emptied");
+    }
+    restart(() -> {});
+  }
+
+  /** Follows the manual's steps, with events in flight and a kill during the hold. */
+  void addPartition() throws Exception {
+    topic.grow(++partitions);
+    appendToEachFlow();
+    restart(() -> {});
+    await("the topic is held")
+        .until(
+            () -> shop.consumer().get("/subscriptions/kafka/topics").body(),
+            topics -> topics.at("/items/0/held").asBoolean());
+    appendToEachFlow();
+    readers.received("kafka");
+    shop.run("topics", "kafka", "--accept=partitions", "--reason=test");
+  }
+
+  private void limitMessages(int bytes) {
+    readers.limit(bytes);
+    topic.limit(bytes);
+  }
+
   void appendToEachFlow() {
     for (var flow : FLOWS) {
       expected.computeIfAbsent(flow, ignored -> new ArrayList<>()).add(append(flow, "log.noted"));
@@ -170,10 +231,14 @@ final class Shop implements AutoCloseable {
                 projection -> projection.path("last_seq").asInt() == payloads.size()));
   }
 
-  /** The event ID follows from the seq, as it does in many applications. */
   private String append(String flow, String kind) {
+    return append(flow, kind, "");
+  }
+
+  /** The event ID follows from the seq, as it does in many applications. */
+  private String append(String flow, String kind, String text) {
     var payloads = stored.computeIfAbsent(flow, ignored -> new ArrayList<>());
-    payloads.add("{\"number\":%d}".formatted(++numbers));
+    payloads.add("{\"number\":%d,\"text\":\"%s\"}".formatted(++numbers, text));
     var body =
         "{\"event_id\":\"%s-%d\",\"kind\":\"%s\",\"payload\":%s}"
             .formatted(flow, payloads.size(), kind, payloads.getLast());
@@ -184,6 +249,10 @@ final class Shop implements AutoCloseable {
   private void replay(String flow) {
     act("replay", Stage.signed("\"flow_id\":\"" + flow + "\""));
     awaitStatus("to_replay", "");
+    expectHistory(flow);
+  }
+
+  private void expectHistory(String flow) {
     stored.get(flow).forEach(payload -> expected.get(flow).add(payload + " as history"));
   }
 
