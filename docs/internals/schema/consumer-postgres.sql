@@ -440,6 +440,8 @@ CREATE TABLE subscription_replay (
   last_at      bigint,
   -- The replayed_at of its events, which a restore must not change; NULL if release 0.4 has stored it.
   started_at   bigint,
+  -- 1 if handled events are queued as no history.
+  is_resend    smallint NOT NULL DEFAULT 0,
   PRIMARY KEY (subscription)
 );
 

@@ -349,7 +349,9 @@ CREATE TABLE subscription_replay (
   -- The range of effect.at to replay; NULL for no limit.
   last_at      INTEGER,
   -- The replayed_at of its events, which a restore must not change; NULL if release 0.4 has stored it.
-  started_at   INTEGER
+  started_at   INTEGER,
+  -- 1 if handled events are queued as no history.
+  is_resend    INTEGER NOT NULL DEFAULT 0
 ) STRICT;
 
 -- One row per old, applied event of a typed flow. Archiving moves it here from the inbox, with the same position,

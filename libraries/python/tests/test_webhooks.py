@@ -76,7 +76,7 @@ def test_each_event_is_handled_once_across_restarts_even_if_its_seq_is_lower(rec
         assert receiver(lambda event: None).receive(*request) == is_new
 
 
-def test_replayed_miss_is_handled_unless_the_event_was_and_history_always_is(receiver):
+def test_replayed_miss_is_handled_unless_the_event_was_and_no_history_precedes_it(receiver):
     def replayed(seq, day, *, is_history):
         time = f"2031-01-0{day}T00:00:00.000Z"
         return signed(seq, origin=time, replayed_at=time, is_history=is_history, original_id=f"msg_{seq}")
@@ -90,12 +90,27 @@ def test_replayed_miss_is_handled_unless_the_event_was_and_history_always_is(rec
         (signed(2), False),
         (replayed(2, 3, is_history=True), True),
         (replayed(2, 3, is_history=True), False),
+        (replayed(1, 4, is_history=True), True),
+        (replayed(2, 4, is_history=False), True),
+        (replayed(2, 4, is_history=False), False),
+        (replayed(3, 4, is_history=False), True),
+        (replayed(2, 5, is_history=True), True),
+        (signed(3, after_replay="2031-01-05T00:00:00.000Z"), True),
+        (signed(3, after_replay="2031-01-05T00:00:00.000Z"), False),
+        (signed(4, after_replay="2031-01-05T00:00:00.000Z"), True),
+        (signed(4), False),
     ]:
         assert receiver(lambda event: events.append(event)).receive(*request) == is_new
     assert [(event.replayed_at and event.replayed_at.day, event.is_history) for event in events] == [
         (None, False),
         (1, False),
         (3, True),
+        (4, True),
+        (4, True),
+        (4, False),
+        (5, True),
+        (None, True),
+        (None, False),
     ]
 
 

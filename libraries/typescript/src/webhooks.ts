@@ -14,8 +14,13 @@ import { leased } from './lease.js';
 import { guarded } from './transaction.js';
 
 type DbOf<Store> = Store extends string ? undefined : TransactionOf<Store>;
-/** The IDs under which a request is recorded, each with whether an earlier record of it makes the request a repeat. */
-type Ids = Map<string, boolean>;
+/** The IDs under which a request is recorded. The last two are absent outside a replay. */
+interface Ids {
+  request: string;
+  original?: string;
+  /** It notes that this replay repeats the flow's history. */
+  history?: string;
+}
 
 const BODY_BYTES = 1 << 20;
 const BUSY = 'An earlier request for this flow is still being handled';
@@ -23,7 +28,19 @@ const CREATE = `DO 'BEGIN IF to_regclass(''inorder_webhook'') IS NULL THEN
   CREATE TABLE inorder_webhook (subscription text, id text,
     handled_at timestamptz NOT NULL DEFAULT CURRENT_TIMESTAMP, PRIMARY KEY (subscription, id)); END IF; END'`;
 const STORE = 'INSERT INTO inorder_webhook (subscription, id) VALUES ($1, $2) ON CONFLICT DO NOTHING RETURNING id';
+const FIND = 'SELECT id FROM inorder_webhook WHERE subscription = $1 AND id = $2';
 const LOCK = 'SELECT 1 WHERE pg_try_advisory_xact_lock(hashtextextended($1, 0))';
+
+function toStore({ request, original, history }: Ids, event: Event): string[] {
+  return [request, original, event.isHistory ? history : undefined].filter(id => id !== undefined);
+}
+
+/** Returns nothing for a repeat, given the IDs that were recorded before. */
+function toHandle(ids: Ids, event: Event, known: Set<string | undefined>): Event | undefined {
+  if (known.has(ids.request)) return undefined;
+  if (!known.has(ids.original) || event.isHistory) return event;
+  return known.has(ids.history) ? Object.assign(event, { isHistory: true }) : undefined;
+}
 
 /** Verifies a subscription's webhooks, and passes each event to its handler unless it is a repeat. */
 export class Webhooks<Store extends Pool | Orm | string> extends Handlers<DbOf<Store>> {
@@ -71,8 +88,10 @@ export class Webhooks<Store extends Pool | Orm | string> extends Handlers<DbOf<S
     const event = received({ ...message, ...message.event }, parse(json) ? json : JSON.stringify(message.event.payload));
     const flow = [this.subscription, event.source, event.flowId].join('\n');
     // The ID covers the producer, the seq and any replay. Comparing seqs would drop older events that are new here.
-    const ids: Ids = new Map([[String(named['webhook-id']), true]]);
-    if (message.original_id) ids.set(message.original_id, message.is_history === false);
+    const id = String(named['webhook-id']);
+    const history = hash(`${flow}\n${message.after_replay ?? message.replayed_at}`);
+    let ids: Ids = message.original_id ? { request: id, original: message.original_id, history } : { request: id };
+    if (message.after_replay) ids = { request: `${id} ${message.after_replay}`, original: id, history };
     const store = this.#store;
     // A request that has timed out may still be running when its retry arrives.
     if (this.#running.has(flow)) throw new Error(BUSY);
@@ -100,20 +119,24 @@ export class Webhooks<Store extends Pool | Orm | string> extends Handlers<DbOf<S
     });
     return leased(store, async db => {
       if ((await select(store.join(db), LOCK, [flow])).length === 0) throw new Error(BUSY);
-      for (const [id, counts] of ids) {
-        if ((await select(store.join(db), STORE, [this.subscription, id])).length === 0 && counts) return false;
-      }
-      await this.handle(event, db);
-      return true;
+      const known = new Set<string | undefined>();
+      const finds = async (sql: string, id?: string): Promise<boolean> =>
+        (await select(store.join(db), sql, [this.subscription, id])).length > 0;
+      for (const id of toStore(ids, event)) if (!await finds(STORE, id)) known.add(id);
+      if (known.has(ids.original) && await finds(FIND, ids.history)) known.add(ids.history);
+      const wanted = toHandle(ids, event, known);
+      if (wanted) await this.handle(wanted, db);
+      return wanted !== undefined;
     });
   }
 
   async #inFolder(folder: string, ids: Ids, event: Event): Promise<boolean> {
     const fileOf = (id: string): string => join(folder, `${this.subscription}-${hash(id)}`);
     await mkdir(folder, { recursive: true });
-    if ([...ids].some(([id, counts]) => counts && existsSync(fileOf(id)))) return false;
-    await this.handle(event, undefined as DbOf<Store>);
-    for (const id of ids.keys()) await writeFile(fileOf(id), '', { flush: true });
+    const wanted = toHandle(ids, event, new Set(Object.values(ids).filter(id => existsSync(fileOf(id)))));
+    if (!wanted) return false;
+    await this.handle(wanted, undefined as DbOf<Store>);
+    for (const id of toStore(ids, event)) await writeFile(fileOf(id), '', { flush: true });
     return true;
   }
 }

@@ -43,7 +43,7 @@ for (const [place, store] of Object.entries({ 'a folder': folder, PostgreSQL: po
     }
   });
 
-  test(`with ${place}, a replayed miss is handled unless the event was, and history always is`, async t => {
+  test(`with ${place}, a replayed miss is handled unless the event was and no history precedes it`, async t => {
     const name = newName(t);
     const events = [];
     const replayed = (seq, day, is_history) =>
@@ -56,10 +56,20 @@ for (const [place, store] of Object.entries({ 'a folder': folder, PostgreSQL: po
       [signed(2), false],
       [replayed(2, 3, true), true],
       [replayed(2, 3, true), false],
+      [replayed(1, 4, true), true],
+      [replayed(2, 4, false), true],
+      [replayed(2, 4, false), false],
+      [replayed(3, 4, false), true],
+      [replayed(2, 5, true), true],
+      [signed(3, { after_replay: '2031-01-05T00:00:00.000Z' }), true],
+      [signed(3, { after_replay: '2031-01-05T00:00:00.000Z' }), false],
+      [signed(4, { after_replay: '2031-01-05T00:00:00.000Z' }), true],
+      [signed(4), false],
     ]) {
       assert.equal(await receiver(name, async event => events.push(event)).receive(...request), isNew, request[0]);
     }
-    assert.deepEqual(events.map(event => [event.replayedAt?.getUTCDate(), event.isHistory]), [[undefined, false], [1, false], [3, true]]);
+    assert.deepEqual(events.map(event => [event.replayedAt?.getUTCDate(), event.isHistory]),
+      [[undefined, false], [1, false], [3, true], [4, true], [4, true], [4, false], [5, true], [undefined, true], [undefined, false]]);
   });
 
   test(`with ${place}, a retry is refused while the first request is running`, async t => {

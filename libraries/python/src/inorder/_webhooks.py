@@ -1,12 +1,14 @@
+import hashlib
 import json
 import os
 import re
 import sqlite3
-from collections.abc import Callable, Coroutine, Iterator, Sequence
+from collections.abc import Callable, Collection, Coroutine, Iterator, Sequence
 from contextlib import closing, contextmanager, suppress
+from dataclasses import replace
 from decimal import Decimal
 from functools import partial
-from typing import Any
+from typing import Any, NamedTuple
 
 from ._adapters import driver_for
 from ._awaiting import finish
@@ -31,8 +33,23 @@ _BUSY = "An earlier request for this flow is still being handled"
 _NOT_AWAITED = "{}: an event was not handled, and a 2xx response loses it. Write await receive_async(...), and then respond"
 
 
-# The keys under which a request is recorded, each with whether an earlier record of it makes the request a repeat.
-Keys = list[tuple[dict[str, str], bool]]
+class Keys(NamedTuple):
+    """The IDs under which a request is recorded. The last two are None outside a replay."""
+
+    request: str
+    original: str | None
+    history: str | None  # It notes that this replay repeats the flow's history.
+
+    def to_store(self, event: Event[Any]) -> list[str]:
+        return [each for each in (self.request, self.original, self.history if event.is_history else None) if each]
+
+    def to_handle(self, event: Event[Any], known: Collection[str | None]) -> Event[Any] | None:
+        """Returns None for a repeat, given the IDs that were recorded before."""
+        if self.request in known:
+            return None
+        if self.original not in known:
+            return event
+        return replace(event, is_history=True) if event.is_history or self.history in known else None
 
 
 class _SqliteConnection(sqlite3.Connection):
@@ -69,13 +86,19 @@ class Receiver(Handlers):
             raise RuntimeError(_BUSY)
         try:
             # The ID covers the producer, the seq and any replay. Comparing seqs would drop older events that are new.
-            ids = [(headers["webhook-id"], True), (message.get("original_id"), message.get("is_history") is False)]
-            yield event, [({"subscription": self.subscription, "id": each}, counts) for each, counts in ids if each]
+            request, original, replay = headers["webhook-id"], message.get("original_id"), message.get("replayed_at")
+            if after := message.get("after_replay"):
+                request, original, replay = f"{request} {after}", request, after
+            history = original and hashlib.sha256(f"{flow[1]}\n{replay}".encode()).hexdigest()
+            yield event, Keys(request, original, history)
         finally:
             del self._running[flow]
 
     def _flow(self, event: Event[Any]) -> str:
         return f"{self.subscription}\n{event.source or ''}\n{event.flow_id}"
+
+    def _row(self, key: str | None) -> dict[str, str | None]:
+        return {"subscription": self.subscription, "id": key}
 
     def _verify(self, body: bytes, headers: dict[str, str]) -> None:
         if not isinstance(body, bytes):
@@ -90,10 +113,13 @@ class Receiver(Handlers):
         async with driver.transaction(), guarded(driver):
             if await query(driver, _LOCK, flow=self._flow(event)) != [True]:
                 raise RuntimeError(_BUSY)
-            fresh = [await query(driver, _STORE + " RETURNING 1", **key) or not counts for key, counts in keys]
-            if is_new := all(fresh):
-                await self._handle(event, driver.db, driver)
-        return is_new
+            store = _STORE + " RETURNING 1"
+            known: list[str | None] = [key for key in keys.to_store(event) if not await query(driver, store, **self._row(key))]
+            if keys.original in known and await query(driver, _FIND, **self._row(keys.history)):
+                known.append(keys.history)
+            if wanted := keys.to_handle(event, known):
+                await self._handle(wanted, driver.db, driver)
+        return wanted is not None
 
 
 async def create_table(driver: Driver) -> None:
@@ -143,10 +169,10 @@ class Webhooks(Receiver):
         with self._request(body, headers) as (event, keys):
             if self._own:
                 return finish(self._receive(self._connect or self._own, event, keys, is_async=False))
-            with self._in_sqlite(event, keys) as db:
-                if db is not None:
-                    finish(self._handle(event, db, None))
-                return db is not None
+            with self._in_sqlite(event, keys) as (db, wanted):
+                if wanted:
+                    finish(self._handle(wanted, db, None))
+                return wanted is not None
 
     @coroutine_function
     def receive_async(self, body: bytes, headers: Any) -> Coroutine[Any, Any, bool]:
@@ -168,18 +194,19 @@ class Webhooks(Receiver):
         return self._own.database() if self._own else self._path
 
     @contextmanager
-    def _in_sqlite(self, event: Event[Any], keys: Keys) -> Iterator[Any]:
-        """Yields the connection, or None for a repeat. Only a handler that takes it holds the one write lock."""
+    def _in_sqlite(self, event: Event[Any], keys: Keys) -> Iterator[tuple[Any, Event[Any] | None]]:
+        """Yields the connection, and the event unless it is a repeat. Only a handler that takes `db` holds the write lock."""
         db = sqlite3.connect(self._path, timeout=30, isolation_level=None, cached_statements=0, factory=_SqliteConnection)
         with closing(db):
-            if any(counts and db.execute(_FIND, key).fetchall() for key, counts in keys):
-                yield None
+            wanted = keys.to_handle(event, [key for key in keys if key and db.execute(_FIND, self._row(key)).fetchall()])
+            if not wanted:
+                yield db, None
                 return
             db.execute("BEGIN IMMEDIATE" if self._route(event).takes_db else "BEGIN")
             # SQLite itself rolls back after some errors, and later statements would then commit on their own.
             db.set_authorizer(lambda action, *_: _DENIED[action == sqlite3.SQLITE_TRANSACTION or not db.in_transaction])
             try:
-                yield db
+                yield db, wanted
             except sqlite3.DatabaseError as error:
                 if str(error) == "not authorized":
                     raise RuntimeError(ENDED) from error
@@ -187,5 +214,5 @@ class Webhooks(Receiver):
             if not db.in_transaction:
                 raise RuntimeError(ENDED)
             db.set_authorizer(lambda *_: sqlite3.SQLITE_OK)
-            db.executemany(_STORE, [key for key, _ in keys])
+            db.executemany(_STORE, [self._row(key) for key in keys.to_store(event)])
             db.execute("COMMIT")

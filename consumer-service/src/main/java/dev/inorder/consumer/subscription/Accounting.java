@@ -31,6 +31,12 @@ record Accounting(
     var plans = sources.stream().map(source -> source.plan(replay, deadline)).toList();
     var total = plans.stream().reduce(Replay.Plan.NOTHING, Replay.Plan::plus);
     if (!request.isDryRun() && !total.isEmpty()) {
+      // A refusal at a later source would come after the earlier ones have queued their events.
+      if (replay.hasNewFilter()
+          && plans.stream().filter(plan -> !plan.isEmpty()).count() > 1
+          && subscriptions.store().olderReplica().isPresent()) {
+        subscriptions.store().requireReplayFilters();
+      }
       subscriptions
           .store()
           .audit(

@@ -71,16 +71,18 @@ public record AccountingRoutes(Subscriptions subscriptions) {
                 "first_seq",
                 "last_seq",
                 "since",
-                "until"));
+                "until",
+                "resend"));
     Optional<FlowId> flow = fields.has("flow_id") ? fields.flowId("flow_id") : Optional.empty();
     List<String> kinds = fields.has("kinds") ? DefinitionReader.kinds(fields) : List.of();
     var only = only(fields);
     var seqs = seqs(fields);
     var times = times(fields);
+    boolean isResend = fields.has("resend") && fields.flag("resend").orElse(false);
     var intervention = HttpInterventions.read(fields);
     var accounting = accounting(request);
     var subscription = accounting.subscription();
-    var replay = new Replay(flow, ownKinds(subscription, kinds), only, seqs, times);
+    var replay = new Replay(flow, ownKinds(subscription, kinds), only, seqs, times, isResend);
     var warnings = ConsumerJson.object();
     if (replay.mayOmitLatest(subscription)) {
       subscriptions
@@ -88,6 +90,15 @@ public record AccountingRoutes(Subscriptions subscriptions) {
           .partialReplayWarnings(subscription, replay.kinds())
           .forEach(warning -> warnings.withArray("warnings").add(warning));
     }
+    subscriptions
+        .store()
+        .olderReplica()
+        .ifPresent(replica ->
+            warnings
+                .withArray("warnings")
+                .add(
+                    "The database is also used by %s. If that queues part of the replay, handlers cannot tell those events from new ones, and a cancellation leaves them in the queue. Replace it first."
+                        .formatted(replica)));
     return accounting
         .replay(replay, intervention)
         .map(plan ->

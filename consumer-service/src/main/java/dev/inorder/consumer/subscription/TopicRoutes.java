@@ -66,6 +66,14 @@ public record TopicRoutes(Subscriptions subscriptions) {
                   "%s; before they move, pause subscription %s and let the readers catch up"
                       .formatted(status.describe(), subscription.name()))
               .answer();
+      case Outcome.Compacted(var status) ->
+          new Problem(
+                  409,
+                  "topic_compacted",
+                  "The topic relies on compaction",
+                  "%s; a flow that moves leaves its records behind, where no later record or tombstone removes them. Keep the partitions, publish to a new topic, or force it"
+                      .formatted(status.describe()))
+              .answer();
       case Outcome.Accepted(var changes) -> accepted(subscription, decision, changes);
     };
   }
@@ -91,7 +99,7 @@ public record TopicRoutes(Subscriptions subscriptions) {
   private static Decision decision(Request request) {
     var fields =
         JsonRequests.fields(
-            request, HttpInterventions.members("change", "topic", "keep_partitions"));
+            request, HttpInterventions.members("change", "topic", "keep_partitions", "force"));
     var change = fields.word("change", Change.class);
     Optional<String> topic =
         fields.has("topic")
@@ -107,8 +115,9 @@ public record TopicRoutes(Subscriptions subscriptions) {
     if (topic.isPresent() && change.equals(Optional.of(Change.CLUSTER))) {
       fields.fault("topic", "cannot be given for the change cluster, which affects all topics");
     }
+    boolean isForced = fields.has("force") && fields.flag("force").orElse(false);
     var intervention = HttpInterventions.read(fields);
-    return new Decision(change.orElseThrow(), topic, keeps, intervention);
+    return new Decision(change.orElseThrow(), topic, keeps, isForced, intervention);
   }
 
   private static ObjectNode json(TopicStatus status) {

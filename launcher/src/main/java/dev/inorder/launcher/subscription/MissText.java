@@ -88,7 +88,7 @@ final class MissText {
     List<String> lines = new ArrayList<>();
     if (plan.path("repeated").asLong() > 0) {
       lines.add(
-          "Events that were already handled take effect again: up to %,d."
+          "Events that were already handled are handed out again: up to %,d."
               .formatted(plan.path("repeated").asLong()));
     }
     if (plan.path("after_later_events").asLong() > 0) {

@@ -40,7 +40,7 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
     @Option(
         names = {"-y", "--yes"},
         description =
-            "Do not ask before a replay or a rebuild, and rebuild even if events are no longer stored.")
+            "Do not ask before a replay or a rebuild, and rebuild even if events are no longer stored or a replica of 0.4 runs.")
     private boolean isConfirmed;
 
     boolean asks() {
@@ -61,7 +61,10 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
   }
 
   void run(Duration timeout) throws InterruptedException {
-    var paused = options.isEmptied ? requireIdle() : prepare(timeout);
+    var before = options.isEmptied ? requireIdle() : client.awaitQueued();
+    var confirmed = client.preview(request);
+    confirm(before, confirmed);
+    var paused = options.isEmptied ? before : prepare(timeout);
     requireSamePause(paused, client.awaitQueued());
     var plan = (ObjectNode) client.post("replay", request);
     output.print(List.of("Replaying %s.".formatted(MissText.events(plan.path("events")))));
@@ -73,19 +76,26 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
       throw refused(
           "the replay was cancelled or the kinds have changed, so the subscription stays paused; run the rebuild again");
     }
+    long notStored = queued.path("not_stored").asLong();
+    if (!options.isConfirmed && notStored > confirmed.path("not_stored").asLong()) {
+      throw refused(
+          "retention has deleted events meanwhile, so the model would lack up to %s; the subscription stays paused until you accept that by resuming it"
+              .formatted(MissText.events(queued.path("not_stored"))));
+    }
     client.post("resume", request);
     output.print(
         plan.put("result", "resumed").put("lag", status.path("lag").asLong()),
         () ->
             List.of(
                 "resumed: subscription " + client.name(),
-                "The model is complete when the lag is 0. It is %,d now."
-                    .formatted(status.path("lag").asLong())));
+                "The model is %s when the lag is 0. It is %,d now."
+                    .formatted(
+                        notStored == 0 ? "complete" : "rebuilt from the stored events",
+                        status.path("lag").asLong())));
   }
 
-  /** Previews, pauses and has the tables emptied. Returns the status from before the emptying. */
+  /** Pauses and has the tables emptied. Returns the status from before the emptying. */
   private JsonNode prepare(Duration timeout) throws InterruptedException {
-    confirm(client.awaitQueued(), client.preview(request));
     client.post("pause", request);
     output.print(List.of("Paused. If you interrupt the rebuild from here on, run it again."));
     var status = client.awaitIdle(timeout);
@@ -119,7 +129,8 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
           "It is paused (%s), and will be resumed.".formatted(status.path("reason").asText()));
     }
     if (options.asks()) {
-      if (!Question.confirm(output, lines, "Pause it and rebuild?")) {
+      if (!Question.confirm(
+          output, lines, options.isEmptied ? "Rebuild?" : "Pause it and rebuild?")) {
         throw refused("nothing was changed");
       }
       return;
@@ -129,6 +140,9 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
       throw refused(
           "the rebuilt model would lack up to %s, which are no longer stored; add --yes to rebuild anyway"
               .formatted(MissText.events(plan.path("not_stored"))));
+    }
+    if (!options.isConfirmed && plan.has("warnings")) {
+      throw refused("nothing was changed because of the warning; add --yes to rebuild anyway");
     }
   }
 

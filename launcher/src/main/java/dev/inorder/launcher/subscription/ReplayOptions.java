@@ -59,6 +59,12 @@ final class ReplayOptions {
       description = "Replay only the events applied before a time.")
   private Optional<String> until = Optional.empty();
 
+  @Option(
+      names = "--resend",
+      description =
+          "Events were lost on their way: readers process only those that they lack, and as new ones.")
+  private boolean isResend;
+
   /** The one seq that retry and skip take. */
   Optional<Long> oneSeq() {
     return seq.map(text -> {
@@ -75,6 +81,9 @@ final class ReplayOptions {
     request.put("missed", isOnlyMissed);
     if (isOnlySkipped) {
       request.put("skipped", true);
+    }
+    if (isResend) {
+      request.put("resend", true);
     }
     flow.ifPresent(id -> request.put("flow_id", id));
     kinds.forEach(kind -> request.withArrayProperty("kinds").add(kind));

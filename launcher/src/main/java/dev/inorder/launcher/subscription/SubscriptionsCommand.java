@@ -67,7 +67,7 @@ public final class SubscriptionsCommand extends ClientCommand {
     SKIP("NAME FLOW", "--actor --reason --dry-run --source --seq"),
     REPLAY(
         "NAME",
-        "--actor --reason --dry-run --source --flow --kinds --missed --skipped --seq --since --until --yes"),
+        "--actor --reason --dry-run --source --flow --kinds --missed --skipped --seq --since --until --resend --yes"),
     CANCEL("NAME", "--actor --reason --dry-run --source --timeout"),
     REBUILD("NAME", "--actor --reason --dry-run --timeout --empty-with --emptied --yes"),
     ACKNOWLEDGE("NAME", "--actor --reason --dry-run --source"),

@@ -53,6 +53,11 @@ public final class TopicsCommand extends ClientCommand {
   private boolean keepsPartitions;
 
   @Option(
+      names = "--force",
+      description = "Move flows even if compaction then never removes their earlier records.")
+  private boolean isForced;
+
+  @Option(
       names = "--topic",
       paramLabel = "TOPIC",
       description = "Accept the change only for this topic. Default: all that have it.")
@@ -68,7 +73,8 @@ public final class TopicsCommand extends ClientCommand {
 
   @Override
   public Integer call() {
-    if (change.isEmpty() && (keepsPartitions || topic.isPresent() || reason.isPresent())) {
+    if (change.isEmpty()
+        && (keepsPartitions || isForced || topic.isPresent() || reason.isPresent())) {
       throw wrongUse(
           Hint.of("topics needs --accept for these options; see ./inorder topics --help"));
     }
@@ -126,8 +132,9 @@ public final class TopicsCommand extends ClientCommand {
         held.equals("cluster")
             ? "If the address is wrong, correct it. Otherwise the earlier records may be missing."
             : "The earlier records are gone.",
-        "If readers need them, first replay:",
-        Hint.command("subscriptions replay", name, servers.consumerOptions() + " --reason TEXT"),
+        "If readers need them, first resend them:",
+        Hint.command(
+            "subscriptions replay", name, servers.consumerOptions() + " --resend --reason TEXT"),
         "Then continue:",
         command);
   }
@@ -138,6 +145,7 @@ public final class TopicsCommand extends ClientCommand {
             .request(reason.orElse("dry run"))
             .put("change", accepted.name().toLowerCase(Locale.ROOT))
             .put("keep_partitions", keepsPartitions)
+            .put("force", isForced)
             .put("dry_run", isDryRun);
     topic.ifPresent(only -> request.put("topic", only));
     var response = servers.consumer().post(topics().below("/accept"), request).body();

@@ -108,6 +108,8 @@ class SubscriptionErrorsTest {
     assertThat(run(rebuild)).isEqualTo(1);
     assertThat(output.toString()).contains("would lack up to 5 events");
     assertThat(requests).doesNotContain("POST /subscriptions/mail/pause");
+    assertThat(run("subscriptions rebuild mail --reason r --emptied")).isEqualTo(1);
+    assertThat(output.toString()).doesNotContain("Replaying");
     assertThat(run(rebuild + " --yes")).isEqualTo(1);
     assertThat(output.toString()).contains("the replay was cancelled");
     assertThat(requests).doesNotContain("POST /subscriptions/mail/resume");

@@ -44,7 +44,7 @@ public record ReceivedEvent(
       @Nullable String traceparent,
       int attempt) {
     this(source, flowId, seq, eventId, kind, schema, payload);
-    new ReceivedContext(committedAt, traceparent, attempt, null, false).attachTo(this);
+    new ReceivedContext(committedAt, traceparent, attempt, null, false, null).attachTo(this);
   }
 
   /** When the producer committed it; null if that is not known. */
@@ -78,7 +78,7 @@ public record ReceivedEvent(
   /** A copy as a replay would hand it out, for testing a handler. */
   public ReceivedEvent replayed(Instant replayedAt, boolean isHistory) {
     var copy = new ReceivedEvent(source, flowId, seq, eventId, kind, schema, payload);
-    new ReceivedContext(committedAt(), traceparent(), attempt(), replayedAt, isHistory)
+    new ReceivedContext(committedAt(), traceparent(), attempt(), replayedAt, isHistory, null)
         .attachTo(copy);
     return copy;
   }
@@ -105,8 +105,10 @@ public record ReceivedEvent(
       @Nullable String traceparent,
       int attempt,
       @Nullable Instant replayedAt,
-      boolean isHistory) {
-    private static final ReceivedContext UNKNOWN = new ReceivedContext(null, null, 0, null, false);
+      boolean isHistory,
+      @Nullable Instant afterReplay) {
+    private static final ReceivedContext UNKNOWN =
+        new ReceivedContext(null, null, 0, null, false, null);
     private static final Map<Key, ReceivedContext> ATTACHED = new ConcurrentHashMap<>();
     private static final ReferenceQueue<ReceivedEvent> COLLECTED = new ReferenceQueue<>();
 

@@ -16,4 +16,9 @@ public record Webhook(String id, ReceivedEvent event, String state, long previou
   public @Nullable Instant replayedAt() {
     return event.replayedAt();
   }
+
+  /** If the event was waiting when a replay queued history before it, that replay's time. */
+  public @Nullable Instant afterReplay() {
+    return ReceivedEvent.ReceivedContext.of(event).afterReplay();
+  }
 }

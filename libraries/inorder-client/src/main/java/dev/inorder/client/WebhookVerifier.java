@@ -93,7 +93,8 @@ public final class WebhookVerifier {
             body.path("traceparent").textValue(),
             body.path("attempt").asInt(),
             time(body.path("replayed_at").asText()),
-            body.path("is_history").asBoolean())
+            body.path("is_history").asBoolean(),
+            time(body.path("after_replay").asText()))
         .attachTo(received);
     return new Webhook(
         id, received, body.path("state").asText(), body.path("previous_seq").asLong());

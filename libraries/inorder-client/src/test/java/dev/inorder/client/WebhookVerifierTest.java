@@ -14,6 +14,9 @@ class WebhookVerifierTest {
 
   @Test
   void onlyAReplayedWebhookHasTheTimeOfItsReplay() throws InvalidWebhookException {
+    var waiting = verify(",\"after_replay\":\"1970-01-01T00:00:00.000Z\"");
+    assertThat(waiting.afterReplay()).isEqualTo(Instant.EPOCH);
+    assertThat(waiting.replayedAt()).isNull();
     var replayed = verify(",\"attempt\":2,\"replayed_at\":\"1970-01-01T00:00:00.000Z\"");
 
     assertThat(verify("").replayedAt()).isNull();

@@ -33,7 +33,7 @@ public final class SubscriptionStore {
 
   /** What a database needs once it stores a replay with a filter that release 0.4 lacks. */
   public static final OldestRelease REPLAY_FILTERS =
-      new OldestRelease(new ReleaseNumber(0, 5), "a replay by skip, seq or time");
+      new OldestRelease(new ReleaseNumber(0, 5), "a resend, or a replay by skip, seq or time");
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final OldestRelease EXTENDED_RECORDS =
@@ -372,6 +372,11 @@ public final class SubscriptionStore {
       AuditTable.add(tx, clock.instant(), entry);
       return true;
     });
+  }
+
+  /** A running replica that knows neither history nor the newer filters of a replay. */
+  public Optional<String> olderReplica() {
+    return database.replicaBefore(REPLAY_FILTERS.number());
   }
 
   /** Keeps release 0.4 from starting, before a source stores a replay that it cannot read. */

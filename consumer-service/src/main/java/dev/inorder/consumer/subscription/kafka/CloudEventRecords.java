@@ -102,6 +102,7 @@ final class CloudEventRecords {
     queued.sourceName().ifPresent(name -> header.accept("ce_sourcename", name));
     queued.context().committedAt().ifPresent(time -> header.accept("ce_time", Timestamp.of(time)));
     queued.replayedAt().ifPresent(time -> header.accept("ce_replayedat", Timestamp.of(time)));
+    queued.afterReplay().ifPresent(time -> header.accept("ce_afterreplay", Timestamp.of(time)));
     queued.isHistory().ifPresent(flag -> header.accept("ce_ishistory", flag.toString()));
     queued.context().trace().ifPresent(own -> header.accept("ce_traceparent", own.value()));
     trace.ifPresent(value -> header.accept(TraceParent.NAME, value));

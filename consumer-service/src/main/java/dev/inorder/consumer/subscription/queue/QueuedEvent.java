@@ -16,6 +16,8 @@ import java.util.Optional;
  * @param sourceName that of its upstream, if it has one
  * @param isHistory false if a replay makes up for a miss or a skip; empty without a replay, or if
  *     release 0.4 queued it
+ * @param afterReplay the time of the replay whose history precedes it, if it was waiting anyway. To
+ *     receivers it is no replayed event, because they may send no mail for one.
  */
 public record QueuedEvent(
     FlowId flow,
@@ -27,7 +29,8 @@ public record QueuedEvent(
     EventContext context,
     Optional<String> sourceName,
     Optional<Instant> replayedAt,
-    Optional<Boolean> isHistory) {
+    Optional<Boolean> isHistory,
+    Optional<Instant> afterReplay) {
 
   /** Events up to this size are limited by their number alone. */
   public static final int SMALL_BYTES = 4_096;

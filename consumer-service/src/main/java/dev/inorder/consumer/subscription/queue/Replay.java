@@ -12,9 +12,15 @@ import java.util.Optional;
  *
  * @param kinds some or all of the subscription's kinds
  * @param times when they were applied, in milliseconds since 1970; an unknown time counts as 0
+ * @param isResend whether handled events may have been lost on their way, and so are no history
  */
 public record Replay(
-    Optional<FlowId> flow, List<String> kinds, Only only, Range seqs, Range times) {
+    Optional<FlowId> flow,
+    List<String> kinds,
+    Only only,
+    Range seqs,
+    Range times,
+    boolean isResend) {
   /** The state that the events must have. */
   public enum Only {
     ANY,
@@ -87,9 +93,9 @@ public record Replay(
     }
   }
 
-  /** Whether it has a filter that release 0.4 does not know. */
+  /** Whether it has a filter or an option that release 0.4 does not know. */
   public boolean hasNewFilter() {
-    return only == Only.SKIPPED || !seqs.equals(Range.ALL) || !times.equals(Range.ALL);
+    return isResend || only == Only.SKIPPED || !seqs.equals(Range.ALL) || !times.equals(Range.ALL);
   }
 
   /** Whether it can deliver an event of a flow without the later ones. */
@@ -115,6 +121,7 @@ public record Replay(
         + (seqs.first > 0 ? " from seq " + seqs.first : "")
         + (seqs.last < Long.MAX_VALUE ? " up to seq " + seqs.last : "")
         + (times.first > 0 ? " since " + Instant.ofEpochMilli(times.first) : "")
-        + (times.last < Long.MAX_VALUE ? " until " + Instant.ofEpochMilli(times.last + 1) : "");
+        + (times.last < Long.MAX_VALUE ? " until " + Instant.ofEpochMilli(times.last + 1) : "")
+        + (isResend ? ", resent" : "");
   }
 }

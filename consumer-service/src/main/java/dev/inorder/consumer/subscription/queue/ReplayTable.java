@@ -19,14 +19,14 @@ final class ReplayTable {
   private static final String FIND =
       """
       SELECT only_flow, kinds, only_missed, flow_id, seq, events - queued, only_skipped,
-        coalesce(first_seq, 0), coalesce(last_seq, ?2), coalesce(first_at, 0), coalesce(last_at, ?2), started_at
+        coalesce(first_seq, 0), coalesce(last_seq, ?2), coalesce(first_at, 0), coalesce(last_at, ?2), started_at, is_resend
       FROM subscription_replay WHERE subscription = ?1\
       """;
   private static final String ADD =
       """
       INSERT INTO subscription_replay (subscription, only_flow, kinds, only_missed, only_skipped,
-        first_seq, last_seq, first_at, last_at, flow_id, seq, events, started_at, queued)
-      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0) ON CONFLICT DO NOTHING\
+        first_seq, last_seq, first_at, last_at, flow_id, seq, events, started_at, is_resend, queued)
+      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0) ON CONFLICT DO NOTHING\
       """;
   private static final String MOVE =
       "UPDATE subscription_replay SET flow_id = ?, seq = ?, queued = queued + ? WHERE subscription = ?";
@@ -66,7 +66,8 @@ final class ReplayTable {
         List.of(row.text(2).split(" ", -1)),
         row.flag(3) ? Replay.Only.MISSED : only,
         new Replay.Range(row.integer(8), row.integer(9)),
-        new Replay.Range(row.integer(10), row.integer(11)));
+        new Replay.Range(row.integer(10), row.integer(11)),
+        row.flag(13));
   }
 
   /** Returns false if the subscription already has a replay. */
@@ -87,7 +88,8 @@ final class ReplayTable {
             job.flow,
             job.seq,
             job.left,
-            now.toEpochMilli())
+            now.toEpochMilli(),
+            replay.isResend())
         == 1;
   }
 

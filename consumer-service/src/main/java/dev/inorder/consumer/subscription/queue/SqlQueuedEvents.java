@@ -50,7 +50,7 @@ public final class SqlQueuedEvents {
           """
           SELECT own.flow_id, own.seq, own.attempts, CASE WHEN octet_length(body) <= 4096 THEN body END, traceparent,
             (SELECT moved_to FROM effect WHERE position = own.position), handled, committed_at,
-            (SELECT name FROM source WHERE one = 1), replayed_at, is_history
+            (SELECT name FROM source WHERE one = 1), replayed_at, is_history, CASE WHEN is_history = 0 AND earlier_state IS NULL THEN 1 ELSE 0 END
           FROM (%%s) AS head CROSS JOIN %1$s LIMIT (SELECT ?3)\
           """,
           """
@@ -103,7 +103,8 @@ public final class SqlQueuedEvents {
       long handledSeq,
       Optional<String> sourceName,
       Optional<Instant> replayedAt,
-      Optional<Boolean> isHistory) {
+      Optional<Boolean> isHistory,
+      boolean wasWaiting) {
 
     static Found read(Row row) {
       return new Found(
@@ -115,7 +116,8 @@ public final class SqlQueuedEvents {
           row.integer(7),
           row.optionalText(9),
           row.time(10),
-          row.optionalText(11).map("1"::equals));
+          row.optionalText(11).map("1"::equals),
+          row.flag(12));
     }
   }
 
@@ -195,8 +197,9 @@ public final class SqlQueuedEvents {
         found.attempts,
         stored.context,
         found.sourceName,
-        found.replayedAt,
-        found.isHistory);
+        found.replayedAt.filter(ignored -> !found.wasWaiting),
+        found.isHistory.filter(ignored -> !found.wasWaiting),
+        found.replayedAt.filter(ignored -> found.wasWaiting));
   }
 
   /** For an effect without {@code moved_to}. */

@@ -74,17 +74,33 @@ final class SqlReplayPage {
   private static final String IS_WITHHELD =
       "SELECT 1 FROM subscription_event" + OF_FIRST_ROW + " AND ready = 0 AND retry_at IS NULL";
 
-  /** An event is history unless the subscription has missed its first delivery, or skipped it. */
+  /**
+   * An event is history unless the subscription has missed its first delivery, or skipped it, or
+   * the replay resends it.
+   */
   private static final Sql ADD =
       Sql.on(
           """
           INSERT INTO subscription_event (earlier_state, subscription, earlier_cursor, flow_id, seq, position, ready, replayed_at, is_history)
-          SELECT 'passed', *, coalesce((
+          SELECT 'passed', own, handled, flow, number, place, is_ready, started, coalesce((
             SELECT is_history FROM subscription_miss WHERE subscription = own AND flow_id = flow AND last_seq = number
-          ), 1) FROM %1$s WHERE true ON CONFLICT DO NOTHING\
+          ), repeats) FROM %1$s WHERE true ON CONFLICT DO NOTHING\
           """,
-          "(SELECT ? AS own, ?, ? AS flow, ? AS number, ?, ?, ?)",
-          "unnest(?1::bigint[], ?2::bigint[], ?3::text[], ?4::bigint[], ?5::bigint[], ?6::bigint[], ?7::bigint[]) AS given (own, handled, flow, number)");
+          "(SELECT ? AS own, ? AS handled, ? AS flow, ? AS number, ? AS place, ? AS is_ready, ? AS started, ? AS repeats)",
+          "unnest(?1::bigint[], ?2::bigint[], ?3::text[], ?4::bigint[], ?5::bigint[], ?6::bigint[], ?7::bigint[], ?8::bigint[]) AS given (own, handled, flow, number, place, is_ready, started, repeats)");
+
+  /**
+   * A reader may have had a waiting event, and must process it again after the history before it.
+   * So it becomes part of that history's replay.
+   */
+  private static final String INCLUDE_WAITING =
+      """
+      UPDATE subscription_event SET replayed_at = ?3, is_history = CASE WHEN replayed_at IS NULL THEN 0 ELSE is_history END
+      WHERE subscription = ?1 AND flow_id = ?2 AND coalesce(replayed_at, 0) <> ?3 AND seq > (
+        SELECT seq FROM subscription_event WHERE subscription = ?1 AND flow_id = ?2 AND replayed_at = ?3 AND is_history = 1
+        ORDER BY seq LIMIT 1
+      )\
+      """;
 
   private static final String NOTE_SKIP =
       """
@@ -170,8 +186,8 @@ final class SqlReplayPage {
     var events = page.stream().filter(isWanted).toList();
 
     var unfinished = next.map(AppliedEvent::flow).orElse("");
-    insert(events, firstRows.keySet(), unfinished);
-    onFirstRows(RELEASE, Stream.of(job.flow()).filter(flow -> !flow.equals(unfinished)));
+    insert(job.replay(), events, firstRows.keySet(), unfinished);
+    release(job.replay(), job.flow().equals(unfinished) ? List.of() : List.of(job.flow()));
 
     next.ifPresentOrElse(
         event -> ReplayTable.move(tx, id, event.flow(), event.seq(), events.size()),
@@ -192,7 +208,7 @@ final class SqlReplayPage {
     if (!lock(firstRows).isEmpty()) {
       return false;
     }
-    insert(events, firstRows.keySet(), "");
+    insert(replay, events, firstRows.keySet(), "");
     return true;
   }
 
@@ -273,12 +289,23 @@ final class SqlReplayPage {
    * @param queued the flows that have rows, the first of which is locked
    * @param unfinished the flow that stays withheld, because its earlier events follow
    */
-  private void insert(List<Candidate> events, Set<String> queued, String unfinished) {
+  private void insert(
+      Replay replay, List<Candidate> events, Set<String> queued, String unfinished) {
     var held = events.stream().map(Candidate::flow).distinct().filter(queued::contains).toList();
     onFirstRows(HOLD, held.stream());
-    add(events, flow -> !queued.contains(flow) && !flow.equals(unfinished));
-    onFirstRows(RELEASE, held.stream().filter(flow -> !flow.equals(unfinished)));
+    add(replay, events, flow -> !queued.contains(flow) && !flow.equals(unfinished));
+    release(replay, held.stream().filter(flow -> !flow.equals(unfinished)).toList());
     lowerBound();
+  }
+
+  /** Gives flows their turn, once the replay has queued all of their events. */
+  private void release(Replay replay, List<String> flows) {
+    if (!replay.mayOmitLatest(subscription)) {
+      tx.changeEach(
+          INCLUDE_WAITING,
+          flows.stream().map(flow -> List.of(id, flow, now.toEpochMilli())).toList());
+    }
+    onFirstRows(RELEASE, flows.stream());
   }
 
   private void lowerBound() {
@@ -315,7 +342,7 @@ final class SqlReplayPage {
   /**
    * Adds the events. The first of a flow is ready if they are all that the flow has in the queue.
    */
-  private void add(List<Candidate> events, Predicate<String> isWhole) {
+  private void add(Replay replay, List<Candidate> events, Predicate<String> isWhole) {
     Set<String> flows = new HashSet<>();
     List<List<?>> rows = new ArrayList<>();
     for (var candidate : events.reversed()) {
@@ -329,7 +356,8 @@ final class SqlReplayPage {
               event.seq(),
               event.position(),
               isReady ? 1 : 0,
-              now.toEpochMilli()));
+              now.toEpochMilli(),
+              replay.isResend() ? 0 : 1));
     }
     tx.changeEach(ADD, rows);
     tx.defer(DROP_CURSORS, id, flows);

@@ -30,9 +30,14 @@ public final class Topics implements AutoCloseable {
    *
    * @param topic if empty, every topic with that change
    * @param keepsPartitions whether the flows stay where they are, and added partitions unused
+   * @param isForced whether flows may move although compaction then keeps their earlier records
    */
   public record Decision(
-      Change change, Optional<String> topic, boolean keepsPartitions, Intervention request) {
+      Change change,
+      Optional<String> topic,
+      boolean keepsPartitions,
+      boolean isForced,
+      Intervention request) {
     /** Over how many partitions the flows are spread afterwards. */
     public int usedPartitions(TopicStatus status) {
       int all = status.found().partitions();
@@ -47,6 +52,9 @@ public final class Topics implements AutoCloseable {
 
     /** It would move flows while they are being published. */
     record NotPaused(TopicStatus status) implements Outcome {}
+
+    /** It would move flows away from records that compaction is meant to remove. */
+    record Compacted(TopicStatus status) implements Outcome {}
 
     /** It covers these changes, which may be none. */
     record Accepted(List<TopicStatus> changes) implements Outcome {}
@@ -156,10 +164,27 @@ public final class Topics implements AutoCloseable {
     if (held.isEmpty() && !changes.isEmpty() && subscription.pause().isEmpty()) {
       return new Outcome.NotPaused(changes.getFirst());
     }
+    if (decision.change == Change.PARTITIONS && !decision.keepsPartitions && !decision.isForced) {
+      for (var each : changes) {
+        if (reliesOnCompaction(subscription, each.known().name())) {
+          return new Outcome.Compacted(each);
+        }
+      }
+    }
     if (!changes.isEmpty() && !decision.request.isDryRun()) {
       store.accept(subscription, changes, decision);
     }
     return new Outcome.Accepted(changes);
+  }
+
+  private boolean reliesOnCompaction(Subscription subscription, String topic) {
+    try {
+      return subscription.definition().kafka().orElseThrow().hasTombstones()
+          || brokers().isCompacted(topic);
+    } catch (LookupFailed e) {
+      // The permission to read the policy is optional.
+      return false;
+    }
   }
 
   /** What an operator should know before replaying only some events of these kinds. */

@@ -175,6 +175,7 @@ final class WebhookClient implements AutoCloseable {
               + replay
               + queued.isHistory().map(flag -> ",\"is_history\":" + flag).orElse("")
               + member("original_id", queued.replayedAt().map(ignored -> idOf(identity)))
+              + member("after_replay", queued.afterReplay().map(Timestamp::of))
               + "}";
       return new Message(idOf(identity + replay), body.getBytes(UTF_8));
     }

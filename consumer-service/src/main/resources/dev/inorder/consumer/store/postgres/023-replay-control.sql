@@ -9,7 +9,8 @@ ALTER TABLE subscription_event ADD COLUMN IF NOT EXISTS earlier_state text, ADD 
 
 ALTER TABLE subscription_replay ADD COLUMN IF NOT EXISTS only_skipped smallint NOT NULL DEFAULT 0,
   ADD COLUMN IF NOT EXISTS first_seq bigint, ADD COLUMN IF NOT EXISTS last_seq bigint,
-  ADD COLUMN IF NOT EXISTS first_at bigint, ADD COLUMN IF NOT EXISTS last_at bigint, ADD COLUMN IF NOT EXISTS started_at bigint;
+  ADD COLUMN IF NOT EXISTS first_at bigint, ADD COLUMN IF NOT EXISTS last_at bigint, ADD COLUMN IF NOT EXISTS started_at bigint,
+  ADD COLUMN IF NOT EXISTS is_resend smallint NOT NULL DEFAULT 0;
 
 -- What a sender reported when it last renewed its lease, and when the last lease ended that was not released.
 ALTER TABLE subscription ADD COLUMN IF NOT EXISTS reported_by text, ADD COLUMN IF NOT EXISTS reported_pause bigint,

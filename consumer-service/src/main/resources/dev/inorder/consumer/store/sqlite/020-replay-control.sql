@@ -18,3 +18,4 @@ ALTER TABLE subscription_replay ADD COLUMN last_seq INTEGER;
 ALTER TABLE subscription_replay ADD COLUMN first_at INTEGER;
 ALTER TABLE subscription_replay ADD COLUMN last_at INTEGER;
 ALTER TABLE subscription_replay ADD COLUMN started_at INTEGER;
+ALTER TABLE subscription_replay ADD COLUMN is_resend INTEGER NOT NULL DEFAULT 0;

@@ -10,7 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -18,6 +22,18 @@ import org.junit.jupiter.api.condition.EnabledIf;
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
 @Tag("proof")
 class PostgresPublishingTest extends KafkaFixture {
+  /** From the manual of release 0.4. */
+  private static final String RELEASED_TABLE =
+      "CREATE TABLE seen (source text PRIMARY KEY, seq bigint NOT NULL, time timestamptz)";
+
+  private static final String RELEASED_RULE =
+      """
+      -- With ce_source, ce_sequence and ce_time. If no row changes, the record is a repeat.
+      INSERT INTO seen VALUES (?, ?::bigint, ?::timestamptz)
+      ON CONFLICT (source) DO UPDATE SET seq = excluded.seq, time = greatest(seen.time, excluded.time)
+      WHERE seen.seq < excluded.seq OR seen.time < excluded.time RETURNING 1\
+      """;
+
   @Override
   public Engine engine() {
     return Engine.POSTGRES;
@@ -44,26 +60,68 @@ class PostgresPublishingTest extends KafkaFixture {
     publishTo("log");
     eventually(() -> assertThat(log.records()).hasSize(9));
 
-    assertThat(readAsTheManualSays()).containsExactly("A-1", "A-2", "A-3", "new-2", "new-3");
+    assertThat(readAsTheManualSays())
+        .containsExactly("A-1", "A-2", "A-3", "new-2", "new-3")
+        .isEqualTo(
+            read(
+                RELEASED_TABLE,
+                RELEASED_RULE,
+                record ->
+                    Stream.of("ce_source", "ce_sequence", "ce_time")
+                        .map(name -> header(record, name))
+                        .toList()));
+  }
+
+  @Test
+  void readerOfTheManualTakesAnErasureAndItsTombstoneForOneEvent() throws Exception {
+    subscribe(
+        "events",
+        "\"kinds\":[\"log.*\",\"log.@erased\"],"
+            + kafka("log").replace("}", ",\"tombstones\":true}"));
+    apply(logged("A", 1), event("A", 2, "log.@erased", "{}"));
+    eventually(() -> assertThat(log.records()).hasSize(3));
+
+    assertThat(readAsTheManualSays()).containsExactly("A-1", "A-2");
   }
 
   private List<String> readAsTheManualSays() throws Exception {
-    var sql =
-        Files.readString(Path.of("../docs/develop/publishing.md"))
-            .split("```sql", -1)[1]
-            .split(";", -1);
-    consumer.tables().change(sql[0]);
+    return read(
+        Files.readString(Path.of("../docs/develop/repeats.md")).split("```(sql)?", -1)[1],
+        "SELECT 1 WHERE record_event(?, ?, ?, ?, ?, ?, ?, ?) = 'new'",
+        record ->
+            Arrays.asList(
+                header(record, "ce_source"),
+                record.key(),
+                header(record, "ce_sequence"),
+                header(record, "ce_id"),
+                header(record, "ce_type"),
+                record.value(),
+                header(record, "ce_replayedat"),
+                header(record, "ce_ishistory")));
+  }
+
+  /** The IDs of the records for which a rule returns a row. */
+  private List<String> read(
+      String setUp, String rule, Function<ConsumerRecord<String, String>, List<String>> arguments)
+      throws Exception {
     List<String> ids = new ArrayList<>();
     try (var connection = consumer.tables().connect();
-        var insert = connection.prepareStatement(sql[1])) {
+        var statement = connection.createStatement();
+        var query = connection.prepareStatement(rule)) {
+      connection.setAutoCommit(false);
+      statement.execute(setUp);
       for (var record : log.records()) {
-        insert.setString(1, header(record, "ce_source"));
-        insert.setString(2, header(record, "ce_sequence"));
-        insert.setString(3, header(record, "ce_time"));
-        if (insert.executeUpdate() == 1) {
-          ids.add(header(record, "id"));
+        var values = arguments.apply(record);
+        for (int i = 0; i < values.size(); i++) {
+          query.setString(i + 1, values.get(i));
+        }
+        try (var rows = query.executeQuery()) {
+          if (rows.next()) {
+            ids.add(header(record, "id"));
+          }
         }
       }
+      connection.rollback();
     }
     return ids;
   }

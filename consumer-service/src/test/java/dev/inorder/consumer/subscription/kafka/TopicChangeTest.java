@@ -93,11 +93,28 @@ class TopicChangeTest extends KafkaFixture {
     assertThat(status("events").path("lag").asInt()).isEqualTo(FLOWS);
     assertThat(log.records()).isEmpty();
 
-    act("events/replay", "");
+    act("events/replay", ",'resend':true");
     awaitStatus("events", "/lag", 2 * FLOWS);
     accept("recreated", "");
     awaitHandled("events");
     assertThat(seqs(log, "Zoë0")).map(step -> step.split(">", -1)[1]).containsExactly("1", "2");
+    assertThat(log.records())
+        .noneMatch(record -> "true".equals(ScratchTopic.header(record, "ce_ishistory")));
+  }
+
+  @Test
+  void flowsOfACompactedTopicMoveOnlyByForce() {
+    log.configure("cleanup.policy", "compact");
+    publishSeq1();
+    log.grow(7);
+    awaitChangedTopics(1);
+
+    assertThat(accept("partitions", "").path("code").asText()).isEqualTo("topic_compacted");
+    assertThat(
+            accept("partitions", ",'keep_partitions':true,'dry_run':true").path("result").asText())
+        .isEqualTo("accepted");
+    assertThat(topics().at("/0/held").asBoolean()).isTrue();
+    assertThat(accept("partitions", ",'force':true").path("result").asText()).isEqualTo("accepted");
   }
 
   @Test

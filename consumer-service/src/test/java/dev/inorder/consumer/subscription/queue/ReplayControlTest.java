@@ -88,6 +88,31 @@ class ReplayControlTest extends KindFixture {
   }
 
   @Test
+  void waitingEventNamesOnlyAReplayOfItsWholeHistory() {
+    kinds("log.*");
+    apply(logged("A", 1), logged("B", 1));
+    awaitHandled("s");
+    act("s/pause", "");
+    apply(logged("A", 2), logged("B", 2), logged("C", 1));
+    eventually(
+        () -> assertThat(consumer.tables().rows("SELECT seq FROM subscription_event")).hasSize(3));
+
+    for (var filter : List.of("'flow_id':'A'", "'flow_id':'B','last_seq':1", "'flow_id':'C'")) {
+      act("s/replay", "," + filter);
+      awaitStatus("s", "/to_replay", "");
+    }
+    act("s/resume", "");
+    awaitHandled("s");
+
+    assertThat(receiver.received().stream().skip(2))
+        .map(each ->
+            each.step()
+                + each.json().path("is_history").asText()
+                + (each.json().has("after_replay") ? " after" : ""))
+        .containsExactlyInAnyOrder("A1true", "A2 after", "B1true", "B2", "C1");
+  }
+
+  @Test
   void skipByThePreviousReleaseFollowsARenameButNotItsName() {
     kinds("log.*");
     skipSecondOfThree("A", "");
@@ -128,7 +153,7 @@ class ReplayControlTest extends KindFixture {
     kinds("log.*");
     failQueueingOfSeq(2);
 
-    act("s/replay", ",'first_seq':2,'last_seq':3");
+    act("s/replay", ",'first_seq':2,'last_seq':3,'resend':true");
 
     assertThat(oldestRelease()).isEqualTo("0.5");
     assertThat(consumer.tables().rows("SELECT only_flow FROM subscription_replay"))
@@ -138,6 +163,7 @@ class ReplayControlTest extends KindFixture {
     allowQueueing();
     awaitHandled("s");
     assertThat(receiver.steps()).containsExactly("A2", "A3");
+    assertThat(lastHistoryFlags(2)).containsOnly(false);
   }
 
   @Test

@@ -29,11 +29,11 @@ import java.util.stream.Stream;
 public final class Judge {
   /**
    * The attempt counts up, {@code resume} commits anew, and the predecessor has its own check.
-   * Release 0.4 sends neither {@code is_history} nor {@code original_id}.
+   * Release 0.4 sends none of the last three.
    */
   private static final Pattern CONTEXT =
       Pattern.compile(
-          ",\"(committed_at|attempt|previous_seq|is_history|original_id)\":(\"[^\"]*\"|\\w+)");
+          ",\"(committed_at|attempt|previous_seq|is_history|original_id|after_replay)\":(\"[^\"]*\"|\\w+)");
 
   private final Map<Key, Expected> expected = new LinkedHashMap<>();
   private final Decisions decisions;

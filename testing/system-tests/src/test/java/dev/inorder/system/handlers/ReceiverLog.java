@@ -57,7 +57,7 @@ public final class ReceiverLog {
               Data.of(record.value()));
       var text =
           """
-          {"source":"%s","event":%s,"state":"%s","previous_seq":%d,"replayed_at":"%s","is_history":"%s"}\
+          {"source":"%s","event":%s,"state":"%s","previous_seq":%d,"replayed_at":"%s","is_history":"%s","after_replay":"%s"}\
           """
               .formatted(
                   header(record, "ce_source").split("/", -1)[2],
@@ -65,7 +65,8 @@ public final class ReceiverLog {
                   header(record, "ce_state"),
                   Long.parseLong(header(record, "ce_previoussequence")),
                   header(record, "ce_replayedat"),
-                  header(record, "ce_ishistory"));
+                  header(record, "ce_ishistory"),
+                  header(record, "ce_afterreplay"));
       entries.add(new Entry(true, header(record, "id"), text, JSON.readTree(text)));
     }
     return entries;

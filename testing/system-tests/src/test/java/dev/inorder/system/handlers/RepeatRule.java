@@ -1,5 +1,6 @@
 package dev.inorder.system.handlers;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.system.StackTest;
 import dev.inorder.system.handlers.ReceiverLog.Entry;
 import java.io.IOException;
@@ -12,14 +13,20 @@ import java.util.List;
 public final class RepeatRule {
   private static final String NEW =
       """
-      SELECT number FROM unnest(?::text[]) WITH ORDINALITY AS message (text, number), CAST(text AS json) AS body
-      WHERE is_new(body ->> 'source', body #>> '{event,flow_id}', body #>> '{event,seq}', body #>> '{event,event_id}',
-        body #>> '{event,kind}', body #>> '{event,payload}', body ->> 'replayed_at', body ->> 'is_history')\
+      SELECT * FROM (
+        SELECT number, record_event(body ->> 'source', body #>> '{event,flow_id}', body #>> '{event,seq}', body #>> '{event,event_id}',
+          body #>> '{event,kind}', body #>> '{event,payload}', coalesce(nullif(body ->> 'replayed_at', ''), body ->> 'after_replay'),
+          body ->> 'is_history') AS verdict
+        FROM unnest(?::text[]) WITH ORDINALITY AS message (text, number), CAST(text AS json) AS body
+      ) AS messages WHERE verdict <> 'repeat'\
       """;
 
   private RepeatRule() {}
 
-  /** The messages that a new reader processes. It leaves nothing in the PostgreSQL database. */
+  /**
+   * The messages that a new reader processes, each with the rule's verdict as its {@code
+   * is_history}. It leaves nothing in the PostgreSQL database.
+   */
   public static List<Entry> processed(String url, List<Entry> log)
       throws IOException, SQLException {
     var manual = Files.readString(StackTest.HOME.resolve("docs/develop/repeats.md"));
@@ -35,8 +42,13 @@ public final class RepeatRule {
       return Jdbc.read(
           connection,
           NEW,
-          row -> received.get(row.getInt(1) - 1),
+          row -> judged(received.get(row.getInt(1) - 1), row.getString(2).equals("history")),
           connection.createArrayOf("text", texts));
     }
+  }
+
+  private static Entry judged(Entry entry, boolean isHistory) {
+    ObjectNode body = entry.body().deepCopy();
+    return new Entry(true, entry.id(), entry.text(), body.put("is_history", isHistory));
   }
 }

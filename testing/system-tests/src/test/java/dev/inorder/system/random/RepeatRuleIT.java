@@ -38,6 +38,8 @@ class RepeatRuleIT {
     REPLAY_MISS_AGAIN_AFTER_RESTORE(Shop::replayMissAgainAfterRestore),
     RESTORE_QUEUED_REPLAY(Shop::restoreQueuedReplay),
     SKIP_AND_REPLAY(Shop::skipAndReplay),
+    REPLAY_BEFORE_KNOWN_EVENTS(Shop::replayBeforeKnownEvents),
+    RECREATE_TOPIC(Shop::recreateTopic),
     REBUILD(Shop::rebuildOverAKill),
     ADD_PARTITION(Shop::addPartition);
 

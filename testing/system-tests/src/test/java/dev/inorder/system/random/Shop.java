@@ -165,6 +165,36 @@ final class Shop implements AutoCloseable {
     expected.get(flow).add(skipped);
   }
 
+  /** After the restore, events that the readers have had are waiting again. */
+  void replayBeforeKnownEvents() throws Exception {
+    verify();
+    act("pause", Stage.SIGNATURE);
+    appendToEachFlow();
+    awaitApplied(shop);
+    var restore = backUp(() -> replay(anyFlow()));
+    act("resume", Stage.SIGNATURE);
+    verify();
+    restore.run();
+  }
+
+  /** The topic loses events that its reader has not read, and the operator follows the runbook. */
+  void recreateTopic() throws Exception {
+    verify();
+    appendToEachFlow();
+    awaitApplied(shop);
+    awaitHandled("kafka");
+    topic.delete();
+    topic.create();
+    partitions = 4;
+    appendToEachFlow();
+    await("the topic is held")
+        .until(
+            () -> shop.consumer().get("/subscriptions/kafka/topics").body(),
+            topics -> topics.at("/items/0/change").asText().equals("recreated"));
+    shop.run("subscriptions", "replay", "kafka", "--resend", "--reason=test");
+    shop.run("topics", "kafka", "--accept=recreated", "--reason=test");
+  }
+
   /** Follows the manual's script. The events that were still waiting are no history. */
   void rebuildOverAKill() throws Exception {
     verify();
@@ -215,12 +245,16 @@ final class Shop implements AutoCloseable {
   private void awaitReaders() throws Exception {
     awaitApplied(shop);
     for (var name : readers.subscriptions()) {
-      await(name + " has no lag")
-          .until(
-              () -> shop.consumer().get("/subscriptions/" + name).body(),
-              status -> status.path("lag").asLong(-1) == 0);
+      awaitHandled(name);
       assertThat(readers.processed(name)).as(name).isEqualTo(expected);
     }
+  }
+
+  private void awaitHandled(String name) {
+    await(name + " has no lag")
+        .until(
+            () -> shop.consumer().get("/subscriptions/" + name).body(),
+            status -> status.path("lag").asLong(-1) == 0);
   }
 
   private void awaitApplied(Peer peer) {
@@ -262,8 +296,12 @@ final class Shop implements AutoCloseable {
     awaitStatus("to_replay", "");
   }
 
-  /** Returns the task that restores the backup, and resumes as the manual says. */
   private Task backUp() {
+    return backUp(() -> {});
+  }
+
+  /** Returns the task that restores the backup, and resumes as the manual says. */
+  private Task backUp(Task beforeResuming) {
     var files = folder.resolve("backup-" + ++numbers).toString();
     var copy = database.map(Database::emptyCopy);
     copy.ifPresentOrElse(
@@ -274,6 +312,7 @@ final class Shop implements AutoCloseable {
           copy.ifPresentOrElse(
               from -> shop.database().replaceWith(from), () -> shop.run("restore", "all", files)));
       shop.run("resume");
+      beforeResuming.run();
       await("the subscriptions resume")
           .until(() -> {
             act("resume", Stage.SIGNATURE);

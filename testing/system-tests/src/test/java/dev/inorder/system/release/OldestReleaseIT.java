@@ -22,6 +22,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -174,6 +175,29 @@ class OldestReleaseIT {
       assertThat(ScratchTopic.header(topic.records().getFirst(), "eventType"))
           .isEqualTo("log.noted");
     }
+  }
+
+  @Test
+  @EnabledIf(HAS_POSTGRES)
+  void replayWarnsWhileThePreviousReleaseCouldQueueIt() {
+    var current = node(Engine.POSTGRES);
+    start(current, CURRENT.home());
+    current.consumer().put("/subscriptions/model", "{}");
+    Supplier<String> warning =
+        () ->
+            current
+                .consumer()
+                .post(
+                    "/subscriptions/model/replay",
+                    "{\"actor\":\"a\",\"reason\":\"b\",\"dry_run\":true}")
+                .body()
+                .at("/warnings/0")
+                .asText();
+    assertThat(warning.get()).isEmpty();
+
+    start(node(Engine.POSTGRES), PREVIOUS.home());
+
+    await().until(() -> warning.get().contains("a replica of Inorder 0.4"));
   }
 
   private void awaitWarning(String text) {

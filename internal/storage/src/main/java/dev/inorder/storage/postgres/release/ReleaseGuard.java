@@ -4,6 +4,7 @@ import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.storage.Compatibility;
 import dev.inorder.storage.Database.ReplicaTooOld;
 import dev.inorder.storage.OldestRelease;
+import dev.inorder.storage.ReleaseNumber;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
@@ -70,18 +71,25 @@ public final class ReleaseGuard {
     if (needed.isRecorded(tx, schema)) {
       return;
     }
-    if (Replicas.mayLook(tx)) {
-      look(tx);
-    }
-    for (var replica : older()) {
-      if (replica.isBefore(needed.number())) {
-        throw new ReplicaTooOld(
-            "the database would need %s, but %s is using it; replace that replica first"
-                .formatted(needed, replica));
-      }
-    }
+    replicaBefore(tx, needed.number())
+        .ifPresent(replica -> {
+          throw new ReplicaTooOld(
+              "the database would need %s, but %s is using it; replace that replica first"
+                  .formatted(needed, replica));
+        });
     needed.record(tx, schema);
     events.accept(new DatabaseEvent.OldestReleaseRaised(name, needed.toString()));
+  }
+
+  /** See {@link dev.inorder.storage.Database#replicaBefore}. */
+  public Optional<String> replicaBefore(Snapshot view, ReleaseNumber release) {
+    if (Replicas.mayLook(view)) {
+      look(view);
+    }
+    return older().stream()
+        .filter(each -> each.isBefore(release))
+        .findFirst()
+        .map(Replica::toString);
   }
 
   private void look(Snapshot view) {
