@@ -110,6 +110,7 @@ public record AccountingRoutes(Subscriptions subscriptions) {
                     .put("repeated", plan.repeated())
                     .put("after_later_events", plan.late())
                     .put("not_stored", plan.notStored())
+                    .put("erased", plan.erased())
                     .put("counted_all", plan.isComplete())
                     .setAll(warnings)))
         .orElseGet(() ->

@@ -112,11 +112,18 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
   private List<Activity> activityOnceSeen(Subscription paused) {
     long deadline = System.nanoTime() + AWAIT_SENDER.toNanos();
     var activity = subscriptions.activity().apply(paused);
-    while (activity.contains(new Activity.UninformedSender()) && System.nanoTime() - deadline < 0) {
+    while (activity.stream().anyMatch(SubscriptionRoutes::lacksReport)
+        && System.nanoTime() - deadline < 0) {
       LockSupport.parkNanos(POLL.toNanos());
       activity = subscriptions.activity().apply(paused);
     }
     return activity;
+  }
+
+  /** An idle sender has let its lease expire, and reports again once the pause has woken it. */
+  private static boolean lacksReport(Activity activity) {
+    return activity instanceof Activity.UninformedSender
+        || activity instanceof Activity.SilentSender;
   }
 
   private static void addActivity(ObjectNode json, List<Activity> activity) {

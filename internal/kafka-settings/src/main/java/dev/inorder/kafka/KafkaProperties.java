@@ -252,7 +252,9 @@ public record KafkaProperties(Settings settings, String variable, String service
             letters(name + value).matches(".*securityprotocol(sasl|ssl).*")
                 || value.matches("(?i)(SASL_)?SSL|SASL_PLAINTEXT");
         if (meansProtocol && !client.containsKey(PROTOCOL)) {
-          throw new Unusable("misspells %s, so that TLS and SASL would be off", PROTOCOL);
+          throw new Unusable(
+              "misspells %s, so that TLS and SASL would be off; write that name exactly and without a prefix, in a line of the form name=value",
+              PROTOCOL);
         }
         known.stream()
             .filter(each -> letters(each).equals(letters(name)) || each.equals(FOREIGN.get(name)))

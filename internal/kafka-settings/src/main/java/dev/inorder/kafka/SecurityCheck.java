@@ -52,6 +52,10 @@ record SecurityCheck(Map<String, String> client, ProducerConfig config, Consumer
   private static final Pattern PLACEHOLDER =
       Pattern.compile("(^|=\\s*[\"'])\\$\\{[A-Za-z_][\\w.]*(:[^}]*)?}($|[\"'])");
 
+  /** These could also be real passwords. */
+  private static final Pattern LIKE_PLACEHOLDER =
+      Pattern.compile("(^|=\\s*[\"'])(\\$[A-Z][A-Z0-9_]+|\\{\\{[^}]+}})($|[\"'])");
+
   void run() {
     boolean hasLogin = protocol().startsWith("SASL");
     boolean hasTls = protocol().endsWith("SSL");
@@ -119,6 +123,12 @@ record SecurityCheck(Map<String, String> client, ProducerConfig config, Consumer
         throw new Unusable(
             "has a placeholder in %s that nothing has filled in; write ${env:NAME}, set that variable, and add config.providers=env and config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider",
             name);
+      }
+      if (name.startsWith(prefix)
+          && LIKE_PLACEHOLDER.matcher(client.getOrDefault(name, "")).find()) {
+        warnings.accept(
+            "has a value in %s that looks like a placeholder; Kafka uses it as it is"
+                .formatted(name));
       }
     }
   }

@@ -203,6 +203,8 @@ class KafkaPropertiesTest {
           ~ | has no settings
           LINGER_MS=5 | did you mean linger.ms?
           bootstrap.controllers=a:1 | the consumer ignores it
+          @SASL~sasl.mechanism=PLAIN~sasl.jaas.config=@Plain username="app" password="$PASSWORD"; | looks like a placeholder
+          @SASL~sasl.mechanism=PLAIN~sasl.jaas.config=@Plain username="app" password="{{ SECRET }}"; | looks like a placeholder
           """)
   void settingWithoutEffectGetsAWarning(String lines, String warning) throws IOException {
     read(lines);

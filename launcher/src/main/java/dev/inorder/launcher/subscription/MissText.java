@@ -130,6 +130,10 @@ final class MissText {
   }
 
   static String events(JsonNode count) {
-    return "%,d %s".formatted(count.asLong(), count.asLong() == 1 ? "event" : "events");
+    return events(count.asLong());
+  }
+
+  static String events(long count) {
+    return "%,d %s".formatted(count, count == 1 ? "event" : "events");
   }
 }

@@ -22,6 +22,10 @@ import picocli.CommandLine.Option;
  * @param request the actor and the reason
  */
 record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Options options) {
+  /** It begins the reason of the pause, so that nobody else resumes an empty model. */
+  static final String UNFINISHED = "unfinished rebuild";
+
+  private static final int REASON_CHARACTERS = 900;
   private static final String AGAIN = "run the rebuild again, and empty the tables again";
 
   /** How the tables are emptied, and whether to ask first. */
@@ -40,8 +44,12 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
     @Option(
         names = {"-y", "--yes"},
         description =
-            "Do not ask before a replay or a rebuild, and rebuild even if events are no longer stored or a replica of 0.4 runs.")
+            "Do not ask before a replay or a rebuild, and rebuild even if events are no longer stored or a replica of 0.4 runs. Resume even an unfinished rebuild.")
     private boolean isConfirmed;
+
+    boolean isConfirmed() {
+      return isConfirmed;
+    }
 
     boolean asks() {
       return !isConfirmed && Question.canAsk();
@@ -76,11 +84,11 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
       throw refused(
           "the replay was cancelled or the kinds have changed, so the subscription stays paused; run the rebuild again");
     }
-    long notStored = queued.path("not_stored").asLong();
-    if (!options.isConfirmed && notStored > confirmed.path("not_stored").asLong()) {
+    long notStored = lacking(queued);
+    if (!options.isConfirmed && notStored > lacking(confirmed)) {
       throw refused(
-          "retention has deleted events meanwhile, so the model would lack up to %s; the subscription stays paused until you accept that by resuming it"
-              .formatted(MissText.events(queued.path("not_stored"))));
+          "retention has deleted events meanwhile, so the model would lack up to %s; the subscription stays paused until you accept that by resuming it with --yes"
+              .formatted(MissText.events(notStored)));
     }
     client.post("resume", request);
     output.print(
@@ -96,7 +104,10 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
 
   /** Pauses and has the tables emptied. Returns the status from before the emptying. */
   private JsonNode prepare(Duration timeout) throws InterruptedException {
-    client.post("pause", request);
+    var reason = request.path("reason").asText().codePoints().limit(REASON_CHARACTERS).toArray();
+    client.post(
+        "pause",
+        request.deepCopy().put("reason", UNFINISHED + ": " + new String(reason, 0, reason.length)));
     output.print(List.of("Paused. If you interrupt the rebuild from here on, run it again."));
     var status = client.awaitIdle(timeout);
     if (!status.path("idle").asBoolean()) {
@@ -114,7 +125,7 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
             "Then also empty the IDs or seqs that it keeps to drop repeats."),
         "Are they empty?")) {
       throw refused(
-          "the subscription stays paused; run the rebuild again, or resume it if you have emptied nothing");
+          "the subscription stays paused; run the rebuild again, or resume it with --yes if you have emptied nothing");
     }
     return status;
   }
@@ -128,6 +139,10 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
       lines.add(
           "It is paused (%s), and will be resumed.".formatted(status.path("reason").asText()));
     }
+    if (status.has("webhook") || status.has("kafka")) {
+      lines.add(
+          "Its receiver or reader must finish all that it was given before its tables are emptied. Inorder cannot see that.");
+    }
     if (options.asks()) {
       if (!Question.confirm(
           output, lines, options.isEmptied ? "Rebuild?" : "Pause it and rebuild?")) {
@@ -136,14 +151,19 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
       return;
     }
     output.print(lines);
-    if (!options.isConfirmed && plan.path("not_stored").asLong() > 0) {
+    if (!options.isConfirmed && lacking(plan) > 0) {
       throw refused(
           "the rebuilt model would lack up to %s, which are no longer stored; add --yes to rebuild anyway"
-              .formatted(MissText.events(plan.path("not_stored"))));
+              .formatted(MissText.events(lacking(plan))));
     }
     if (!options.isConfirmed && plan.has("warnings")) {
       throw refused("nothing was changed because of the warning; add --yes to rebuild anyway");
     }
+  }
+
+  /** A model must not have erased events anyway. */
+  private static long lacking(JsonNode plan) {
+    return plan.path("not_stored").asLong() - plan.path("erased").asLong();
   }
 
   private List<String> describe(JsonNode plan) {

@@ -91,8 +91,13 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
     List<String> lines = new ArrayList<>(List.of(""));
     source.ifPresent(id -> lines.add("Source " + id + ":"));
     lines.addAll(table.lines(terminal));
-    lines.add("To retry or skip a flow's failed event, for example:");
-    lines.addAll(retryAndSkip(name, failures.getFirst()));
+    if (isHeld(failures.getFirst())) {
+      lines.add("To see how the topic has changed, and what to do:");
+      lines.add(Hint.command("topics", name, connection));
+    } else {
+      lines.add("To retry or skip a flow's failed event, for example:");
+      lines.addAll(retryAndSkip(name, failures.getFirst()));
+    }
     return lines;
   }
 
@@ -197,6 +202,12 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
           "Resume it:",
           List.of(Hint.command("subscriptions resume", name, connection)));
     }
+    if (isHeld(progress) || isHeld(progress.path("last_error"))) {
+      return advice(
+          "Its Kafka topic has changed, so the events are held.",
+          "See how, and what to do:",
+          List.of(Hint.command("topics", name, connection)));
+    }
     if (progress.path("state").asText().equals("down")) {
       return advice(
           "The endpoint has been down " + since,
@@ -240,6 +251,16 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
   /** The options that lead a pasted command to this source. */
   private String place() {
     return source.map(id -> " --source " + Printable.shellQuoted(id)).orElse("") + connection;
+  }
+
+  /**
+   * Whether a failure or an outage is due to a changed topic, where a skip would only lose events.
+   */
+  private static boolean isHeld(JsonNode cause) {
+    return cause
+        .path("error")
+        .asText(cause.path("reason").asText())
+        .endsWith("decides with inorder topics");
   }
 
   static boolean isPaused(JsonNode subscription) {

@@ -62,7 +62,7 @@ public final class SubscriptionsCommand extends ClientCommand {
     LIST("", ""),
     SHOW("NAME", "--source --limit"),
     PAUSE("NAME", "--actor --reason --dry-run --timeout"),
-    RESUME("NAME", "--actor --reason --dry-run"),
+    RESUME("NAME", "--actor --reason --dry-run --yes"),
     RETRY("NAME FLOW", "--actor --reason --dry-run --source --seq"),
     SKIP("NAME FLOW", "--actor --reason --dry-run --source --seq"),
     REPLAY(
@@ -247,6 +247,13 @@ public final class SubscriptionsCommand extends ClientCommand {
   }
 
   private void change(String done) throws InterruptedException {
+    if (action == Action.RESUME
+        && !steps.isConfirmed()
+        && client().status().path("reason").asText().startsWith(Rebuild.UNFINISHED)) {
+      throw CommandFailed.refused(
+          "subscription %s is in an unfinished rebuild, so its tables may be empty; run the rebuild again, or add --yes"
+              .formatted(name));
+    }
     if (isDryRun) {
       preview(done);
       return;

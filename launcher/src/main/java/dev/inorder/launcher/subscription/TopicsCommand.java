@@ -128,6 +128,11 @@ public final class TopicsCommand extends ClientCommand {
           "To use all partitions, wait until every reader has caught up, and then:",
           command);
     }
+    if (held.equals("deleted")) {
+      return List.of(
+          "If the topic is still needed, create it, and run this command again. To forget it instead:",
+          command);
+    }
     return List.of(
         held.equals("cluster")
             ? "If the address is wrong, correct it. Otherwise the earlier records may be missing."

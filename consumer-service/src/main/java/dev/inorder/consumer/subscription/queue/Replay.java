@@ -44,11 +44,18 @@ public record Replay(
    * @param repeated an upper bound for those that were handled
    * @param late those of the events that precede the event which their flow handled last
    * @param notStored an upper bound for the requested events that are deleted
+   * @param erased those of the deleted events whose flows were erased
    * @param isComplete false if counting stopped at its limit
    */
   public record Plan(
-      long events, long waiting, long repeated, long late, long notStored, boolean isComplete) {
-    public static final Plan NOTHING = new Plan(0, 0, 0, 0, 0, true);
+      long events,
+      long waiting,
+      long repeated,
+      long late,
+      long notStored,
+      long erased,
+      boolean isComplete) {
+    public static final Plan NOTHING = new Plan(0, 0, 0, 0, 0, 0, true);
 
     public Plan plus(Plan other) {
       return new Plan(
@@ -57,6 +64,7 @@ public record Replay(
           repeated + other.repeated,
           late + other.late,
           notStored + other.notStored,
+          erased + other.erased,
           isComplete && other.isComplete);
     }
 

@@ -63,9 +63,10 @@ record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
 
   private static final String DELETED =
       """
-      SELECT type, count(*), CAST(sum(CASE WHEN base_seq > ?5 THEN ?5 - ?4 WHEN base_seq > ?4 THEN base_seq - ?4 ELSE 0 END) AS bigint) FROM (
-        SELECT type, base_seq FROM projection WHERE flow_id BETWEEN ?1 AND ?2 AND base_position IS NOT NULL LIMIT (SELECT ?3)
-      ) AS flow GROUP BY type\
+      SELECT type, count(*), CAST(sum(CASE WHEN base_seq > ?5 THEN ?5 - ?4 WHEN base_seq > ?4 THEN base_seq - ?4 ELSE 0 END) AS bigint), is_erased FROM (
+        SELECT type, base_seq, (SELECT 1 FROM erasure WHERE flow_id = projection.flow_id) AS is_erased FROM projection
+        WHERE flow_id BETWEEN ?1 AND ?2 AND base_position IS NOT NULL LIMIT (SELECT ?3)
+      ) AS flow GROUP BY type, is_erased\
       """;
 
   /** This count delays a change of the kinds, so it has a low limit. */
@@ -102,7 +103,7 @@ record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
     }
   }
 
-  private record DeletedCount(Optional<String> type, long flows, long events) {}
+  private record DeletedCount(Optional<String> type, long flows, long events, boolean isErased) {}
 
   Job start(Replay replay, long events) {
     return new Job(
@@ -167,6 +168,7 @@ record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
         candidate.isWaiting || candidate.isUnhandled ? 0 : events,
         event.seq() < candidate.handledSeq ? events : 0,
         replay.only() != Replay.Only.ANY && !event.kind().isEmpty() ? -1 : 0,
+        0,
         true);
   }
 
@@ -179,19 +181,25 @@ record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
     var counts =
         view.list(
             DELETED,
-            row -> new DeletedCount(row.optionalText(1), row.integer(2), row.integer(3)),
+            row ->
+                new DeletedCount(row.optionalText(1), row.integer(2), row.integer(3), row.flag(4)),
             firstFlow(job),
             job.flow(),
             Backlog.COUNTED_UP_TO + 1,
             seqsBefore(job.replay()),
             job.replay().seqs().last());
-    return notStored(
+    return new Replay.Plan(
+        0,
+        0,
+        0,
+        0,
         sum(counts, each -> hasType(job.replay(), each.type) ? each.events : 0),
+        sum(counts, each -> hasType(job.replay(), each.type) && each.isErased ? each.events : 0),
         sum(counts, DeletedCount::flows) <= Backlog.COUNTED_UP_TO);
   }
 
   private static Replay.Plan notStored(long events, boolean isComplete) {
-    return new Replay.Plan(0, 0, 0, 0, events, isComplete);
+    return new Replay.Plan(0, 0, 0, 0, events, 0, isComplete);
   }
 
   private static boolean hasType(Replay replay, Optional<String> type) {

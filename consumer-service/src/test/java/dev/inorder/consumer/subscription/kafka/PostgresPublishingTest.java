@@ -73,6 +73,17 @@ class PostgresPublishingTest extends KafkaFixture {
   }
 
   @Test
+  void readerOfTheManualCountsNoReplayedEventTwice() throws Exception {
+    publishTo("log");
+    apply(logged("A", 1), logged("A", 2));
+    awaitHandled("events");
+    act("events/replay", "");
+    eventually(() -> assertThat(log.records()).hasSize(4));
+
+    assertThat(readAsTheManualSays()).containsExactly("A-1", "A-2");
+  }
+
+  @Test
   void readerOfTheManualTakesAnErasureAndItsTombstoneForOneEvent() throws Exception {
     subscribe(
         "events",
@@ -87,7 +98,7 @@ class PostgresPublishingTest extends KafkaFixture {
   private List<String> readAsTheManualSays() throws Exception {
     return read(
         Files.readString(Path.of("../docs/develop/repeats.md")).split("```(sql)?", -1)[1],
-        "SELECT 1 WHERE record_event(?, ?, ?, ?, ?, ?, ?, ?) = 'new'",
+        "SELECT 1 WHERE record_event(?, ?, ?, ?, ?, ?, ?, ?) IN ('new', 'history')",
         record ->
             Arrays.asList(
                 header(record, "ce_source"),

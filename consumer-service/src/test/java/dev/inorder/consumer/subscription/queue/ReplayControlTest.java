@@ -113,6 +113,16 @@ class ReplayControlTest extends KindFixture {
   }
 
   @Test
+  void previewTellsErasedEventsFromOtherDeletedOnes() {
+    kinds("log.*");
+    apply(logged("A", 1), logged("A", 2), event("A", 3, "log.@erased", "{}"));
+
+    eventually(() ->
+        assertThat(counts(act("s/replay", ",'dry_run':true"), "not_stored", "erased"))
+            .containsExactly(2, 2));
+  }
+
+  @Test
   void skipByThePreviousReleaseFollowsARenameButNotItsName() {
     kinds("log.*");
     skipSecondOfThree("A", "");

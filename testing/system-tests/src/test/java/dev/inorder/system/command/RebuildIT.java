@@ -114,9 +114,10 @@ class RebuildIT extends StackTest {
     worker.commit();
     assertThat(run("rebuild", "--empty-with=false; true").errors()).contains("exit code 1");
     assertThat(status().path("state").asText()).isEqualTo("paused");
+    assertThat(run("resume").errors()).contains("unfinished rebuild");
 
     var rebuild = CompletableFuture.supplyAsync(() -> run("rebuild", emptyOnRequest()));
-    whenAsked(() -> run("resume").ok());
+    whenAsked(() -> run("resume", "--yes").ok());
 
     assertThat(rebuild.get().errors()).contains("was resumed meanwhile");
     assertThat(handleAll()).containsExactly("A1", "A2");

@@ -24,8 +24,8 @@ public final class RepeatRule {
   private RepeatRule() {}
 
   /**
-   * The messages that a new reader processes, each with the rule's verdict as its {@code
-   * is_history}. It leaves nothing in the PostgreSQL database.
+   * The messages that a new reader processes if it lets replays redo its work, each with the rule's
+   * verdict as its {@code is_history}. It leaves nothing in the PostgreSQL database.
    */
   public static List<Entry> processed(String url, List<Entry> log)
       throws IOException, SQLException {
@@ -42,7 +42,7 @@ public final class RepeatRule {
       return Jdbc.read(
           connection,
           NEW,
-          row -> judged(received.get(row.getInt(1) - 1), row.getString(2).equals("history")),
+          row -> judged(received.get(row.getInt(1) - 1), !row.getString(2).equals("new")),
           connection.createArrayOf("text", texts));
     }
   }
