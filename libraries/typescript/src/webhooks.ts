@@ -120,10 +120,10 @@ export class Webhooks<Store extends Pool | Orm | string> extends Handlers<DbOf<S
     return leased(store, async db => {
       if ((await select(store.join(db), LOCK, [flow])).length === 0) throw new Error(BUSY);
       const known = new Set<string | undefined>();
-      const finds = async (sql: string, id?: string): Promise<boolean> =>
+      const finds = async (sql: string, id: string): Promise<boolean> =>
         (await select(store.join(db), sql, [this.subscription, id])).length > 0;
       for (const id of toStore(ids, event)) if (!await finds(STORE, id)) known.add(id);
-      if (known.has(ids.original) && await finds(FIND, ids.history)) known.add(ids.history);
+      if (ids.history && known.has(ids.original) && await finds(FIND, ids.history)) known.add(ids.history);
       const wanted = toHandle(ids, event, known);
       if (wanted) await this.handle(wanted, db);
       return wanted !== undefined;

@@ -6,6 +6,7 @@ import dev.inorder.consumer.source.SourceRoutes;
 import dev.inorder.consumer.subscription.definition.DefinitionReader;
 import dev.inorder.consumer.subscription.definition.KindPatterns;
 import dev.inorder.consumer.subscription.definition.Subscription;
+import dev.inorder.consumer.subscription.queue.AccountingStore;
 import dev.inorder.consumer.subscription.queue.Replay;
 import dev.inorder.event.Fault;
 import dev.inorder.event.Fields;
@@ -99,6 +100,14 @@ public record AccountingRoutes(Subscriptions subscriptions) {
                 .add(
                     "The database is also used by %s. If that queues part of the replay, handlers cannot tell those events from new ones, and a cancellation leaves them in the queue. Replace it first."
                         .formatted(replica)));
+    if (!isResend
+        && only == Replay.Only.ANY
+        && accounting.sources().stream().anyMatch(AccountingStore::hasResent)) {
+      warnings
+          .withArray("warnings")
+          .add(
+              "Resent events are still waiting, and do not become history, so an emptied reader would send their mails again. Let them be handled, or cancel them.");
+    }
     return accounting
         .replay(replay, intervention)
         .map(plan ->

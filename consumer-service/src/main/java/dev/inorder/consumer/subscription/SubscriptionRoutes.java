@@ -11,6 +11,7 @@ import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.event.Limits;
 import dev.inorder.event.Signature;
 import dev.inorder.flowtypes.JsonRequests;
+import dev.inorder.kit.http.Problem;
 import dev.inorder.kit.http.Problem.ProblemCode;
 import dev.inorder.kit.http.Problem.Refused;
 import dev.inorder.kit.http.Request;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BiPredicate;
 
 /** Defines, shows, pauses and resumes subscriptions. They span all sources. */
 public record SubscriptionRoutes(Subscriptions subscriptions) {
@@ -35,14 +35,8 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
         Route.get(Role.READ, "/subscriptions/{name}", this::show),
         Route.put(Role.OPERATE, "/subscriptions/{name}", this::put),
         Route.delete(Role.OPERATE, "/subscriptions/{name}", this::delete),
-        Route.post(
-            Role.OPERATE,
-            "/subscriptions/{name}/pause",
-            request -> act(request, subscriptions::pause, "paused")),
-        Route.post(
-            Role.OPERATE,
-            "/subscriptions/{name}/resume",
-            request -> act(request, subscriptions::resume, "resumed")));
+        Route.post(Role.OPERATE, "/subscriptions/{name}/pause", this::pause),
+        Route.post(Role.OPERATE, "/subscriptions/{name}/resume", this::resume));
   }
 
   /** The subscription that the path names. */
@@ -94,12 +88,40 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
     return Response.json(200, result("deleted", subscription.name()));
   }
 
-  private Response act(Request request, BiPredicate<Subscription, Signature> action, String done) {
+  private Response pause(Request request) {
     var fields = JsonRequests.fields(request, Set.of("actor", "reason"));
     var by = Signature.read(fields);
     JsonRequests.requireNone(fields.faults());
     var subscription = named(request);
-    var result = action.test(subscription, by.orElseThrow()) ? done : "unchanged";
+    return respond(
+        subscription, subscriptions.pause(subscription, by.orElseThrow()) ? "paused" : "unchanged");
+  }
+
+  private Response resume(Request request) {
+    var fields = JsonRequests.fields(request, Set.of("actor", "reason", "force"));
+    var by = Signature.read(fields);
+    boolean isForced = fields.has("force") && fields.flag("force").orElse(false);
+    JsonRequests.requireNone(fields.faults());
+    var subscription = named(request);
+    if (!isForced
+        && subscription
+            .pause()
+            .filter(pause -> pause.reason().startsWith(Subscription.REBUILDING))
+            .isPresent()) {
+      return new Problem(
+              409,
+              "rebuild_unfinished",
+              "A rebuild is unfinished",
+              "subscription %s is in an unfinished rebuild, so its tables may be empty; run the rebuild again, or inorder subscriptions resume with --yes"
+                  .formatted(subscription.name()))
+          .answer();
+    }
+    return respond(
+        subscription,
+        subscriptions.resume(subscription, by.orElseThrow()) ? "resumed" : "unchanged");
+  }
+
+  private Response respond(Subscription subscription, String result) {
     var json = result(result, subscription.name());
     subscriptions
         .find(subscription.name())

@@ -71,7 +71,7 @@ public record TopicRoutes(Subscriptions subscriptions) {
                   409,
                   "topic_compacted",
                   "The topic relies on compaction",
-                  "%s; a flow that moves leaves its records behind, where no later record or tombstone removes them. Keep the partitions, publish to a new topic, or force it"
+                  "%s; a flow that moves leaves its records behind, where no later record or tombstone removes them. Keep the partitions (--keep-partitions), publish to a new topic, or force it (--force)"
                       .formatted(status.describe()))
               .answer();
       case Outcome.Accepted(var changes) -> accepted(subscription, decision, changes);

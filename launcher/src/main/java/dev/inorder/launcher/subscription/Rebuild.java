@@ -90,7 +90,7 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
           "retention has deleted events meanwhile, so the model would lack up to %s; the subscription stays paused until you accept that by resuming it with --yes"
               .formatted(MissText.events(notStored)));
     }
-    client.post("resume", request);
+    client.post("resume", request.deepCopy().put("force", true));
     output.print(
         plan.put("result", "resumed").put("lag", status.path("lag").asLong()),
         () ->
@@ -104,10 +104,7 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
 
   /** Pauses and has the tables emptied. Returns the status from before the emptying. */
   private JsonNode prepare(Duration timeout) throws InterruptedException {
-    var reason = request.path("reason").asText().codePoints().limit(REASON_CHARACTERS).toArray();
-    client.post(
-        "pause",
-        request.deepCopy().put("reason", UNFINISHED + ": " + new String(reason, 0, reason.length)));
+    pause();
     output.print(List.of("Paused. If you interrupt the rebuild from here on, run it again."));
     var status = client.awaitIdle(timeout);
     if (!status.path("idle").asBoolean()) {
@@ -128,6 +125,13 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
           "the subscription stays paused; run the rebuild again, or resume it with --yes if you have emptied nothing");
     }
     return status;
+  }
+
+  private void pause() {
+    var reason = request.path("reason").asText().codePoints().limit(REASON_CHARACTERS).toArray();
+    client.post(
+        "pause",
+        request.deepCopy().put("reason", UNFINISHED + ": " + new String(reason, 0, reason.length)));
   }
 
   private void confirm(JsonNode status, JsonNode plan) {
@@ -206,6 +210,7 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
     if (!status.path("idle").asBoolean()) {
       throw refused(client.whyNotIdle(status) + "; once it is idle, " + AGAIN);
     }
+    pause();
     return status;
   }
 

@@ -196,6 +196,12 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
     var name = progress.path("name").asText();
     var since =
         "for %s: %s".formatted(age(progress.path("since")), progress.path("reason").asText());
+    if (isPaused(progress) && progress.path("reason").asText().startsWith(Rebuild.UNFINISHED)) {
+      return advice(
+          "Paused " + since,
+          "Its tables may be empty. Unless the rebuild is still running, run it again:",
+          List.of(Hint.command("subscriptions rebuild", name, connection + " --reason TEXT")));
+    }
     if (isPaused(progress)) {
       return advice(
           "Paused " + since,

@@ -247,13 +247,6 @@ public final class SubscriptionsCommand extends ClientCommand {
   }
 
   private void change(String done) throws InterruptedException {
-    if (action == Action.RESUME
-        && !steps.isConfirmed()
-        && client().status().path("reason").asText().startsWith(Rebuild.UNFINISHED)) {
-      throw CommandFailed.refused(
-          "subscription %s is in an unfinished rebuild, so its tables may be empty; run the rebuild again, or add --yes"
-              .formatted(name));
-    }
     if (isDryRun) {
       preview(done);
       return;
@@ -261,7 +254,9 @@ public final class SubscriptionsCommand extends ClientCommand {
     var response =
         action == Action.DELETE
             ? servers.consumer().delete(subscription())
-            : client().post(action.word(), request());
+            : client()
+                .post(
+                    action.word(), steps.isConfirmed() ? request().put("force", true) : request());
     output.print(List.of(result(response) + "subscription " + name));
     if (action == Action.PAUSE && !response.path("idle").asBoolean()) {
       awaitIdle((ObjectNode) response);

@@ -125,7 +125,7 @@ public final class TopicsCommand extends ClientCommand {
       return List.of(
           "To continue at once, with every flow in its old partition:",
           Hint.command("topics", name, accept + " --keep-partitions --reason TEXT"),
-          "To use all partitions, wait until every reader has caught up, and then:",
+          "To use all partitions of an uncompacted topic, wait until every reader has caught up, and then:",
           command);
     }
     if (held.equals("deleted")) {

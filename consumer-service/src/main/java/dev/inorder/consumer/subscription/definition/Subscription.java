@@ -25,6 +25,9 @@ public record Subscription(
   /** Why a subscription pauses after status 410. */
   public static final String GONE = "the receiver responded with status 410";
 
+  /** It begins the reason of a pause during which the handler's tables may be empty. */
+  public static final String REBUILDING = "unfinished rebuild";
+
   /** Why a subscription pauses after a restore. */
   public static final String REWOUND =
       "the consumer's database was restored or lost, so events that were already delivered may be applied again;"

@@ -64,8 +64,8 @@ public final class SubscriptionStore {
   /** Any other pause replaces that by status 410, so that it outlasts a change of the webhook. */
   private static final String PAUSE =
       """
-      UPDATE subscription SET paused_at = ?1, paused_reason = ?2
-      WHERE id = ?3 AND (paused_at IS NULL OR (paused_reason LIKE ?4 || '%' AND ?2 <> ?4))\
+      UPDATE subscription SET paused_at = CASE WHEN ?2 LIKE ?5 THEN coalesce(paused_at, ?1) ELSE ?1 END, paused_reason = ?2
+      WHERE id = ?3 AND (paused_at IS NULL OR (paused_reason LIKE ?4 || '%' AND ?2 <> ?4) OR (?2 LIKE ?5 AND paused_reason NOT LIKE ?5))\
       """;
 
   private static final String LAST_PAUSE =
@@ -310,7 +310,7 @@ public final class SubscriptionStore {
     });
   }
 
-  /** Returns false if it was paused already. */
+  /** Returns false if it was paused already. A rebuild replaces any other reason. */
   public boolean pause(Subscription subscription, Signature by) {
     return database.write(tx ->
         (!by.reason().equals(Subscription.GONE) || unlessRedirected(tx, subscription).isPresent())
@@ -321,7 +321,13 @@ public final class SubscriptionStore {
     return record(
         tx,
         action(What.PAUSE, subscription, by),
-        tx.change(PAUSE, clock.millis(), by.reason(), subscription.id(), Subscription.GONE));
+        tx.change(
+            PAUSE,
+            clock.millis(),
+            by.reason(),
+            subscription.id(),
+            Subscription.GONE,
+            Subscription.REBUILDING + "%"));
   }
 
   /** Returns false if it was not paused. */

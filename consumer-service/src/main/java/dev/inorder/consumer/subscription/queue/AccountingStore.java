@@ -117,6 +117,11 @@ public final class AccountingStore {
     return history(database.read(view -> KindHistoryTable.find(view, id)).ever(), newKinds);
   }
 
+  /** Whether resent events are waiting. */
+  public boolean hasResent() {
+    return database.read(view -> SqlReplayPage.hasResent(view, id));
+  }
+
   public boolean isReplaying() {
     return database.read(view -> ReplayTable.find(view, id).isPresent());
   }

@@ -91,16 +91,18 @@ final class SqlReplayPage {
 
   /**
    * A reader may have had a waiting event, and must process it again after the history before it.
-   * So it becomes part of that history's replay.
+   * So it becomes part of this replay, as does what an earlier replay has left in the queue.
    */
   private static final String INCLUDE_WAITING =
       """
       UPDATE subscription_event SET replayed_at = ?3, is_history = CASE WHEN replayed_at IS NULL THEN 0 ELSE is_history END
-      WHERE subscription = ?1 AND flow_id = ?2 AND coalesce(replayed_at, 0) <> ?3 AND seq > (
-        SELECT seq FROM subscription_event WHERE subscription = ?1 AND flow_id = ?2 AND replayed_at = ?3 AND is_history = 1
-        ORDER BY seq LIMIT 1
+      WHERE subscription = ?1 AND flow_id = ?2 AND coalesce(replayed_at, 0) <> ?3 AND seq >= (
+        SELECT seq FROM subscription_event WHERE subscription = ?1 AND flow_id = ?2 AND is_history = 1 ORDER BY seq LIMIT 1
       )\
       """;
+
+  private static final String RESEND =
+      "UPDATE subscription_event SET is_history = 0 WHERE subscription = ? AND flow_id = ? AND seq = ? AND is_history = 1";
 
   private static final String NOTE_SKIP =
       """
@@ -140,6 +142,9 @@ final class SqlReplayPage {
       WHERE (SELECT seq FROM subscription_cursor WHERE subscription = ?1 AND flow_id = ?2 ORDER BY seq DESC LIMIT 1) IS NULL
         AND (SELECT seq FROM subscription_event WHERE subscription = ?1 AND flow_id = ?2 AND seq <= ?3 ORDER BY seq LIMIT 1) IS NULL\
       """;
+
+  private static final String ANY_RESENT =
+      "SELECT 1 FROM subscription_event WHERE subscription = ? AND earlier_state = 'passed' AND is_history = 0 LIMIT 1";
 
   private static final String COUNT_REPLAYED =
       """
@@ -210,6 +215,10 @@ final class SqlReplayPage {
     }
     insert(replay, events, firstRows.keySet(), "");
     return true;
+  }
+
+  static boolean hasResent(Snapshot view, long id) {
+    return view.exists(ANY_RESENT, id);
   }
 
   /** Counts what cancelling would take out of the queue. */
@@ -365,6 +374,12 @@ final class SqlReplayPage {
       tx.defer(NOTE_SKIP, skipped.isHistory(), id, skipped.flow().value(), skipped.seq());
     }
     MissTable.deleteQueued(tx, id, flows);
+    if (replay.isResend()) {
+      // An earlier replay may have queued them as history.
+      tx.changeEach(
+          RESEND,
+          events.stream().map(each -> List.of(id, each.flow(), each.event().seq())).toList());
+    }
   }
 
   private void onFirstRows(String sql, Stream<String> flows) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.event.FlowId;
 import dev.inorder.fixtures.Engine;
+import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
@@ -110,6 +111,33 @@ class ReplayControlTest extends KindFixture {
                 + each.json().path("is_history").asText()
                 + (each.json().has("after_replay") ? " after" : ""))
         .containsExactlyInAnyOrder("A1true", "A2 after", "B1true", "B2", "C1");
+  }
+
+  @Test
+  void laterReplayTakesOverWhatAnEarlierOneHasQueued() {
+    kinds("log.*");
+    apply(logged("A", 1), logged("B", 1));
+    awaitHandled("s");
+    act("s/pause", "");
+    apply(logged("A", 2));
+    eventually(
+        () -> assertThat(consumer.tables().rows("SELECT seq FROM subscription_event")).hasSize(1));
+
+    for (var filter : List.of("'last_seq':1", "'flow_id':'A'", "'flow_id':'B','resend':true")) {
+      assertThat(act("s/replay", "," + filter).has("warnings")).isFalse();
+      awaitStatus("s", "/to_replay", "");
+    }
+    assertThat(act("s/replay", ",'dry_run':true").at("/warnings/0").asText()).contains("Resent");
+    act("s/resume", "");
+    awaitHandled("s");
+
+    var last = new HashMap<String, JsonNode>();
+    receiver.received().forEach(each -> last.put(each.step(), each.json()));
+    assertThat(last).extractingByKey("B1").asString().contains("\"is_history\":false");
+    assertThat(last)
+        .extractingByKeys("A1", "A2")
+        .map(each -> each.path("replayed_at").asText(each.path("after_replay").asText()))
+        .satisfies(times -> assertThat(times.getFirst()).isNotEmpty().isEqualTo(times.getLast()));
   }
 
   @Test

@@ -213,6 +213,7 @@ final class Shop implements AutoCloseable {
 
   /** Follows the manual's steps, with events in flight and a kill during the hold. */
   void addPartition() throws Exception {
+    verify();
     topic.grow(++partitions);
     appendToEachFlow();
     restart(() -> {});
