@@ -55,8 +55,10 @@ public final class KafkaHeaders {
   static Map<String, String> read(Fields kafka) {
     var member = kafka.value("headers").orElseGet(Json.PassedOver::new);
     if (!(member instanceof Json.Members given) || given.size() > MAX_HEADERS) {
-      var rule = "must be an object that maps at most %d header names to their values";
-      kafka.fault("headers", JsonType.OBJECT.fault(rule.formatted(MAX_HEADERS), member));
+      var rule =
+          "must be an object that maps at most %d header names to their values"
+              .formatted(MAX_HEADERS);
+      kafka.fault("headers", JsonType.OBJECT.fault(rule, member));
       return Map.of();
     }
     Map<String, String> headers = new TreeMap<>();

@@ -44,11 +44,11 @@ class OwnRecordsTest extends KafkaFixture {
               all: "{kind} {type} {flow_id} {event_id} {seq} {schema} {state}"
               version: 2
               json: '{"team": "Zoë"}'
-        """;
+        """
+            .formatted(log.name());
     settings.put(
         "CONSUMER_SUBSCRIPTIONS",
-        Files.writeString(folder.resolve("subscriptions.yaml"), file.formatted(log.name()))
-            .toString());
+        Files.writeString(folder.resolve("subscriptions.yaml"), file).toString());
     restart();
     apply(logged("$1{seq}", 1), event("$1{seq}", 2, "log.@erased", "{}"));
     awaitHandled("events");

@@ -31,7 +31,10 @@ class KafkaLoginIT {
   private static LoginBroker broker;
 
   @TempDir Path folder;
+
+  @SuppressWarnings("NullAway") // The broker starts before the first instance is made.
   private final ScratchTopic topic = new ScratchTopic(broker.kafka, "t" + UUID.randomUUID());
+
   private final Map<String, String> settings = new HashMap<>();
 
   @BeforeAll

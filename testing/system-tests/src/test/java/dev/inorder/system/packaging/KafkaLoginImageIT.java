@@ -26,6 +26,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Tag("proof")
 @ResourceLock(StackTest.NETWORK_INTERFACES)
 class KafkaLoginImageIT {
+  @SuppressWarnings("InlineFormatString") // The file is kept apart from the steps.
   private static final String NODE =
       """
       name: a

@@ -1,5 +1,6 @@
 package dev.inorder.system.random;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
@@ -95,11 +96,13 @@ final class Readers implements AutoCloseable {
 
   String definition(String name, String kinds) {
     return "{\"from\":\"beginning\",\"kinds\":[%s]%s}"
-        .formatted(kinds, readers.get(name).destination);
+        .formatted(kinds, requireNonNull(readers.get(name)).destination);
   }
 
   List<Entry> received(String name) throws Exception {
-    return readers.get(name).log.call().stream().filter(Entry::isAcknowledgement).toList();
+    return requireNonNull(readers.get(name)).log.call().stream()
+        .filter(Entry::isAcknowledgement)
+        .toList();
   }
 
   /** The payloads that a reader has processed in each flow. History is marked as such. */

@@ -1,5 +1,6 @@
 package dev.inorder.system.random;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.Engine;
@@ -125,7 +126,7 @@ final class Shop implements AutoCloseable {
     subscribe(ALL_KINDS);
     var restore = backUp();
     replayMiss();
-    expected.get(flow).add(missed);
+    requireNonNull(expected.get(flow)).add(missed);
     verify();
     restore.run();
     replayMiss();
@@ -147,7 +148,7 @@ final class Shop implements AutoCloseable {
     var flow = anyFlow();
     limitMessages(SMALL_MESSAGE);
     var skipped = append(flow, "log.noted", "x".repeat(SMALL_MESSAGE));
-    int seq = stored.get(flow).size();
+    int seq = requireNonNull(stored.get(flow)).size();
     for (var name : readers.subscriptions()) {
       await(name + " skips")
           .until(
@@ -162,7 +163,7 @@ final class Shop implements AutoCloseable {
     verify();
     limitMessages(1 << 20);
     act("replay", Stage.signed("\"skipped\":true"));
-    expected.get(flow).add(skipped);
+    requireNonNull(expected.get(flow)).add(skipped);
   }
 
   /** After the restore, events that the readers have had are waiting again. */
@@ -288,7 +289,8 @@ final class Shop implements AutoCloseable {
   }
 
   private void expectHistory(String flow) {
-    stored.get(flow).forEach(payload -> expected.get(flow).add(payload + " as history"));
+    requireNonNull(stored.get(flow))
+        .forEach(payload -> requireNonNull(expected.get(flow)).add(payload + " as history"));
   }
 
   private void replayMiss() {
