@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.zaxxer.hikari.HikariDataSource;
 import dev.inorder.client.ReceivedEvent;
 import dev.inorder.client.Worker;
 import dev.inorder.fixtures.FreePort;
@@ -25,7 +26,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.postgresql.ds.PGSimpleDataSource;
 
 /**
  * The far ends of a node's subscriptions, each of which follows the manual's {@link RepeatRule}.
@@ -67,12 +67,13 @@ final class Readers implements AutoCloseable {
   /** Adds a handler that forwards the values which the manual lists. */
   void addForwarder(Database database) {
     List<Entry> log = new CopyOnWriteArrayList<>();
-    var source = new PGSimpleDataSource();
-    source.setUrl(database.url("service"));
+    var source = new HikariDataSource();
+    source.setJdbcUrl(database.url("service"));
     running.add(
         Worker.builder(source, "forward", (ignored, event) -> log.add(forwarded(event)))
             .external()
             .start());
+    running.add(source);
     readers.put("forward", new Reader("", () -> List.copyOf(log)));
   }
 
