@@ -12,7 +12,17 @@ CREATE TABLE IF NOT EXISTS subscription_topic (
   CONSTRAINT used_partitions_exist CHECK (used_partitions BETWEEN 1 AND partitions)
 );
 
-DO $$ BEGIN
+-- It gets the owner and the grants of the queue, so that a service with a role of its own starts after the upgrade.
+DO $$
+DECLARE
+  granted record;
+BEGIN
   EXECUTE format('ALTER TABLE subscription_topic OWNER TO %s',
     (SELECT relowner::regrole FROM pg_class WHERE oid = 'subscription_event'::regclass));
+  FOR granted IN
+    SELECT privilege_type, CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END AS role
+    FROM pg_class, aclexplode(relacl) WHERE oid = 'subscription_event'::regclass
+  LOOP
+    EXECUTE format('GRANT %s ON subscription_topic TO %s', granted.privilege_type, granted.role);
+  END LOOP;
 END $$;

@@ -14,6 +14,7 @@ import dev.inorder.storage.ReleaseNumber;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.Statements;
 import dev.inorder.storage.postgres.PostgresDatabase;
+import dev.inorder.storage.postgres.schema.Requirements;
 import dev.inorder.storage.sqlite.SqliteDatabase;
 import java.nio.file.Path;
 import java.sql.DriverManager;
@@ -83,6 +84,22 @@ class MigrationRulesTest {
 
     assertRunnable(data.producer(), isFile ? ProducerSchema.SQLITE : ProducerSchema.POSTGRES);
     assertRunnable(data.consumer(), isFile ? ConsumerSchema.SQLITE : ConsumerSchema.POSTGRES);
+  }
+
+  /** Grants, checks and the move from SQLite all go by this list. */
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void everyTableIsFoundInTheMigrations() {
+    for (var schema : List.of(ProducerSchema.POSTGRES, ConsumerSchema.POSTGRES)) {
+      try (var database = open(PostgresServer.newPlace(), schema)) {
+        List<String> created =
+            database.read(view ->
+                view.list(
+                    "SELECT tablename FROM pg_tables WHERE schemaname = current_schema()",
+                    row -> row.text(1)));
+        assertThat(Requirements.tables(schema)).containsExactlyInAnyOrderElementsOf(created);
+      }
+    }
   }
 
   private static void assertRunnable(String place, Schema schema) throws SQLException {

@@ -38,7 +38,7 @@ public final class Requirements {
       """;
   private static final Pattern TABLE_DDL =
       Pattern.compile(
-          "(?m)^(?:CREATE TABLE (\\w+) \\(|DROP TABLE (\\w+)|ALTER TABLE (\\w+) RENAME TO (\\w+))");
+          "(?m)^(?:CREATE TABLE (?:IF NOT EXISTS )?(\\w+) \\(|DROP TABLE (\\w+)|ALTER TABLE (\\w+) RENAME TO (\\w+))");
 
   private static final Map<Schema, Map<String, String>> TABLES_BY_SCHEMA =
       new ConcurrentHashMap<>();

@@ -130,6 +130,7 @@ public final class Tuning {
       var ddl =
           String.join("\n", scripts)
               .replaceAll("--.*", "")
+              .replace("TABLE IF NOT EXISTS", "TABLE")
               .replaceAll("CREATE TABLE \\w+ \\(", "$0\n");
       // The patterns are slow, and most lines belong to functions.
       var lines =
