@@ -2,6 +2,7 @@ package dev.inorder.system.crash;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -35,7 +36,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Events go by a real broker, and everything on their way fails once. */
 @Tag("proof")
@@ -229,10 +229,15 @@ class KafkaIT extends StackTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"max.request.size=100", "delivery.timeout.ms=1"})
-  void settingThatPreventsWritesIsNamedByReadiness(String setting) throws Exception {
-    advanceUntilHealth(startWith(setting), setting.substring(0, setting.indexOf('=')));
+  @Test
+  void settingThatPreventsWritesIsNamedByReadiness() throws Exception {
+    advanceUntilHealth(startWith("max.request.size=100"), "max.request.size");
+  }
+
+  @Test
+  void settingThatCanNeverWorkIsNamedAtTheStart() {
+    assertThatThrownBy(() -> startWith("delivery.timeout.ms=1"))
+        .hasMessageContaining("sets delivery.timeout.ms=1");
   }
 
   private void note(String flow) {
