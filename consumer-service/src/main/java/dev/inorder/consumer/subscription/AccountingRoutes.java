@@ -79,7 +79,7 @@ public record AccountingRoutes(Subscriptions subscriptions) {
     var only = only(fields);
     var seqs = seqs(fields);
     var times = times(fields);
-    boolean isResend = fields.has("resend") && fields.flag("resend").orElse(false);
+    boolean isResend = JsonRequests.isSet(fields, "resend");
     var intervention = HttpInterventions.read(fields);
     var accounting = accounting(request);
     var subscription = accounting.subscription();
@@ -133,8 +133,8 @@ public record AccountingRoutes(Subscriptions subscriptions) {
   }
 
   private static Replay.Only only(Fields fields) {
-    boolean isMissed = fields.has("missed") && fields.flag("missed").orElse(false);
-    if (!fields.has("skipped") || !fields.flag("skipped").orElse(false)) {
+    boolean isMissed = JsonRequests.isSet(fields, "missed");
+    if (!JsonRequests.isSet(fields, "skipped")) {
       return isMissed ? Replay.Only.MISSED : Replay.Only.ANY;
     }
     if (isMissed) {

@@ -100,7 +100,7 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
   private Response resume(Request request) {
     var fields = JsonRequests.fields(request, Set.of("actor", "reason", "force"));
     var by = Signature.read(fields);
-    boolean isForced = fields.has("force") && fields.flag("force").orElse(false);
+    boolean isForced = JsonRequests.isSet(fields, "force");
     JsonRequests.requireNone(fields.faults());
     var subscription = named(request);
     if (!isForced

@@ -108,14 +108,14 @@ public record TopicRoutes(Subscriptions subscriptions) {
                 "must be the name of a topic",
                 text -> Optional.of(text).filter(name -> name.matches("[\\w.-]{1,249}")))
             : Optional.empty();
-    boolean keeps = fields.has("keep_partitions") && fields.flag("keep_partitions").orElse(false);
+    boolean keeps = JsonRequests.isSet(fields, "keep_partitions");
     if (keeps && change.filter(each -> each != Change.PARTITIONS).isPresent()) {
       fields.fault("keep_partitions", "applies only to the change partitions");
     }
     if (topic.isPresent() && change.equals(Optional.of(Change.CLUSTER))) {
       fields.fault("topic", "cannot be given for the change cluster, which affects all topics");
     }
-    boolean isForced = fields.has("force") && fields.flag("force").orElse(false);
+    boolean isForced = JsonRequests.isSet(fields, "force");
     var intervention = HttpInterventions.read(fields);
     return new Decision(change.orElseThrow(), topic, keeps, isForced, intervention);
   }

@@ -144,7 +144,7 @@ final class FetchJson {
             ? fields.value("part").map(Fields::ofAnswer).flatMap(FetchJson::receipt)
             : Optional.empty(),
         bookmark,
-        fields.has("covers_stored_types") && fields.flag("covers_stored_types").orElse(false));
+        JsonRequests.isSet(fields, "covers_stored_types"));
   }
 
   private static Optional<Feed.Receipt> receipt(Fields fields) {

@@ -88,6 +88,11 @@ public final class JsonRequests {
     return ProblemCode.INVALID_REQUEST.problem(where + " " + first.detail()).at(errors);
   }
 
+  /** Whether an optional flag is given and true. Any other value than a boolean is a fault. */
+  public static boolean isSet(Fields fields, String name) {
+    return fields.has(name) && fields.flag(name).orElse(false);
+  }
+
   /** An integer within bounds. */
   public static Optional<Long> whole(Fields fields, String name, int least, int most) {
     var rule = "must be an integer from " + least + " to " + most;

@@ -118,7 +118,7 @@ final class FetchRequests {
             "consumer",
             "must be 1 to 64 characters of A-Z a-z 0-9 . _ -",
             text -> text.matches("[A-Za-z0-9._-]{1,64}"));
-    var scheme = fields.has("tls") && fields.flag("tls").orElse(false) ? "https" : "http";
+    var scheme = JsonRequests.isSet(fields, "tls") ? "https" : "http";
     var address = host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
     return new Fetch.Caller(
         name,
@@ -161,7 +161,7 @@ final class FetchRequests {
   private ReaderReport report() {
     return new ReaderReport(
         JsonRequests.objects(fields, "behind", FeedLimits.REPORTED_FLOWS, BehindFlowJson::read),
-        fields.has("complete") && fields.flag("complete").orElse(false),
+        JsonRequests.isSet(fields, "complete"),
         whole("stalled_flows", 0, Integer.MAX_VALUE).orElse(0),
         JsonRequests.objects(fields, "decisions", FeedLimits.DECISIONS, FetchRequests::decision),
         fields.has("part") ? fields.value("part").map(this::part) : Optional.empty());
