@@ -2,9 +2,11 @@ import base64
 import contextlib
 import hmac
 import json
+import re
 import sqlite3
 import time
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 import psycopg
 import pytest
@@ -112,6 +114,23 @@ def test_replayed_miss_is_handled_unless_the_event_was_and_no_history_precedes_i
         (None, True),
         (None, False),
     ]
+
+
+def test_event_from_before_a_rebuild_is_handled_once_more_as_history(receiver, db, tmp_path, name):
+    manual = (Path(__file__).parents[3] / "docs/develop/packages.md").read_text()
+    mark = next(each for each in re.split("```(?:sql)?", manual) if "'outdated '" in each).replace("stock", name)
+    events = []
+    assert receiver(lambda event: None).receive(*signed(1))
+    for _ in range(2):
+        if (file := tmp_path / "receiver.db").exists():
+            with contextlib.closing(sqlite3.connect(file)) as own:
+                own.executescript(mark)
+        else:
+            with db.transaction():
+                db.execute("LOCK inorder_webhook;" + mark)
+        for seq in (1, 1, 2, 2):
+            receiver(lambda event: events.append((event.seq, event.is_history))).receive(*signed(seq))
+    assert events == [(1, True), (2, False), (1, True), (2, True)]
 
 
 def rollback_block(db):

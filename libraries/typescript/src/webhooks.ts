@@ -35,11 +35,11 @@ function toStore({ request, original, history }: Ids, event: Event): string[] {
   return [request, original, event.isHistory ? history : undefined].filter(id => id !== undefined);
 }
 
-/** Returns nothing for a repeat, given the IDs that were recorded before. */
-function toHandle(ids: Ids, event: Event, known: Set<string | undefined>): Event | undefined {
+/** Returns nothing for a repeat, given the IDs that were recorded before, and whether the event was handled before a rebuild. */
+function toHandle(ids: Ids, event: Event, known: Set<string | undefined>, isOutdated: boolean): Event | undefined {
   if (known.has(ids.request)) return undefined;
-  if (!known.has(ids.original) || event.isHistory) return event;
-  return known.has(ids.history) ? Object.assign(event, { isHistory: true }) : undefined;
+  if (!known.has(ids.original)) return isOutdated ? Object.assign(event, { isHistory: true }) : event;
+  return event.isHistory || known.has(ids.history) ? Object.assign(event, { isHistory: true }) : undefined;
 }
 
 /** Verifies a subscription's webhooks, and passes each event to its handler unless it is a repeat. */
@@ -120,20 +120,21 @@ export class Webhooks<Store extends Pool | Orm | string> extends Handlers<DbOf<S
     return leased(store, async db => {
       if ((await select(store.join(db), LOCK, [flow])).length === 0) throw new Error(BUSY);
       const known = new Set<string | undefined>();
-      const finds = async (sql: string, id: string): Promise<boolean> =>
-        (await select(store.join(db), sql, [this.subscription, id])).length > 0;
+      const finds = async (sql: string, id: string, owner = this.subscription): Promise<boolean> =>
+        (await select(store.join(db), sql, [owner, id])).length > 0;
       for (const id of toStore(ids, event)) if (!await finds(STORE, id)) known.add(id);
       if (ids.history && known.has(ids.original) && await finds(FIND, ids.history)) known.add(ids.history);
-      const wanted = toHandle(ids, event, known);
+      const wanted = toHandle(ids, event, known, await finds(FIND, ids.original ?? ids.request, `outdated ${this.subscription}`));
       if (wanted) await this.handle(wanted, db);
       return wanted !== undefined;
     });
   }
 
   async #inFolder(folder: string, ids: Ids, event: Event): Promise<boolean> {
-    const fileOf = (id: string): string => join(folder, `${this.subscription}-${hash(id)}`);
+    const fileOf = (id: string, subfolder = ''): string => join(folder, subfolder, `${this.subscription}-${hash(id)}`);
     await mkdir(folder, { recursive: true });
-    const wanted = toHandle(ids, event, new Set(Object.values(ids).filter(id => existsSync(fileOf(id)))));
+    const known = new Set(Object.values(ids).filter(id => existsSync(fileOf(id))));
+    const wanted = toHandle(ids, event, known, existsSync(fileOf(ids.original ?? ids.request, 'outdated')));
     if (!wanted) return false;
     await this.handle(wanted, undefined as DbOf<Store>);
     for (const id of toStore(ids, event)) await writeFile(fileOf(id), '', { flush: true });

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { execSync } from 'node:child_process';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
@@ -70,6 +71,20 @@ for (const [place, store] of Object.entries({ 'a folder': folder, PostgreSQL: po
     }
     assert.deepEqual(events.map(event => [event.replayedAt?.getUTCDate(), event.isHistory]),
       [[undefined, false], [1, false], [3, true], [4, true], [4, true], [4, false], [5, true], [undefined, true], [undefined, false]]);
+  });
+
+  test(`with ${place}, an event from before a rebuild is handled once more, as history`, async t => {
+    const name = newName(t);
+    const manual = await readFile(new URL('../../../docs/develop/packages.md', import.meta.url), 'utf8');
+    const snippet = word => manual.split(/```\w*/).find(each => each.includes(word)).replaceAll('stock', name);
+    const events = [];
+    assert.ok(await receiver(name).receive(...signed(1)));
+    for (let rebuild = 0; rebuild < 2; rebuild++) {
+      if (store === pool) await pool.query(`LOCK inorder_webhook; ${snippet("'outdated '")}`);
+      else execSync(snippet('mkdir -p outdated'), { cwd: folder });
+      for (const seq of [1, 1, 2, 2]) await receiver(name, async event => events.push(event)).receive(...signed(seq));
+    }
+    assert.deepEqual(events.map(event => [event.seq, event.isHistory]), [[1, true], [2, false], [1, true], [2, true]]);
   });
 
   test(`with ${place}, a retry is refused while the first request is running`, async t => {

@@ -43,12 +43,12 @@ class Keys(NamedTuple):
     def to_store(self, event: Event[Any]) -> list[str]:
         return [each for each in (self.request, self.original, self.history if event.is_history else None) if each]
 
-    def to_handle(self, event: Event[Any], known: Collection[str | None]) -> Event[Any] | None:
-        """Returns None for a repeat, given the IDs that were recorded before."""
+    def to_handle(self, event: Event[Any], known: Collection[str | None], *, is_outdated: bool) -> Event[Any] | None:
+        """Returns None for a repeat, given the IDs that were recorded before, and whether the event's is outdated."""
         if self.request in known:
             return None
         if self.original not in known:
-            return event
+            return replace(event, is_history=True) if is_outdated else event
         return replace(event, is_history=True) if event.is_history or self.history in known else None
 
 
@@ -100,6 +100,10 @@ class Receiver(Handlers):
     def _row(self, key: str | None) -> dict[str, str | None]:
         return {"subscription": self.subscription, "id": key}
 
+    def _outdated_row(self, keys: Keys) -> dict[str, str | None]:
+        """The row that the event has if it was handled before a rebuild."""
+        return {"subscription": f"outdated {self.subscription}", "id": keys.original or keys.request}
+
     def _verify(self, body: bytes, headers: dict[str, str]) -> None:
         if not isinstance(body, bytes):
             raise TypeError(f"Pass the request's unchanged body as bytes, not as {type(body).__name__}")
@@ -117,7 +121,8 @@ class Receiver(Handlers):
             known: list[str | None] = [key for key in keys.to_store(event) if not await query(driver, store, **self._row(key))]
             if keys.original in known and await query(driver, _FIND, **self._row(keys.history)):
                 known.append(keys.history)
-            if wanted := keys.to_handle(event, known):
+            is_outdated = bool(await query(driver, _FIND, **self._outdated_row(keys)))
+            if wanted := keys.to_handle(event, known, is_outdated=is_outdated):
                 await self._handle(wanted, driver.db, driver)
         return wanted is not None
 
@@ -198,7 +203,8 @@ class Webhooks(Receiver):
         """Yields the connection, and the event unless it is a repeat. Only a handler that takes `db` holds the write lock."""
         db = sqlite3.connect(self._path, timeout=30, isolation_level=None, cached_statements=0, factory=_SqliteConnection)
         with closing(db):
-            wanted = keys.to_handle(event, [key for key in keys if key and db.execute(_FIND, self._row(key)).fetchall()])
+            known = [key for key in keys if key and db.execute(_FIND, self._row(key)).fetchall()]
+            wanted = keys.to_handle(event, known, is_outdated=bool(db.execute(_FIND, self._outdated_row(keys)).fetchall()))
             if not wanted:
                 yield db, None
                 return

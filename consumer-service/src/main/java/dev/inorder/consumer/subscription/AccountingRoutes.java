@@ -106,7 +106,7 @@ public record AccountingRoutes(Subscriptions subscriptions) {
       warnings
           .withArray("warnings")
           .add(
-              "Resent events are still waiting, and do not become history, so an emptied reader would send their mails again. Let them be handled, or cancel them.");
+              "Resent events are still waiting, and do not become history, so a handler without the rule for dropping repeats would send their mails again. Let them be handled, or cancel them.");
     }
     return accounting
         .replay(replay, intervention)

@@ -90,6 +90,13 @@ final class SubscriptionJson {
               .put(
                   "detail",
                   "the timeout of any requests from a replica that has lost its lease or runs release 0.4");
+      case Activity.UnreadRecords(var group, var topic, var records) ->
+          body.put("type", "consumer_group")
+              .put("records", records)
+              .put(
+                  "detail",
+                  "consumer group %s, whose lag in topic %s is %d"
+                      .formatted(group, topic, records));
     };
   }
 

@@ -19,6 +19,7 @@ import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.Route.Role;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,13 +27,15 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Defines, shows, pauses and resumes subscriptions. They span all sources. */
 public record SubscriptionRoutes(Subscriptions subscriptions) {
+  private static final String GROUP = "consumer_group";
+  private static final int GROUP_CHARACTERS = 1_000;
   private static final Duration AWAIT_SENDER = Duration.ofSeconds(2);
   private static final Duration POLL = Duration.ofMillis(20);
 
   public List<Route> routes() {
     return List.of(
         Route.get(Role.READ, "/subscriptions", ignored -> list()),
-        Route.get(Role.READ, "/subscriptions/{name}", this::show),
+        Route.get(Role.READ, "/subscriptions/{name}", this::show).with(GROUP, this::show),
         Route.put(Role.OPERATE, "/subscriptions/{name}", this::put),
         Route.delete(Role.OPERATE, "/subscriptions/{name}", this::delete),
         Route.post(Role.OPERATE, "/subscriptions/{name}/pause", this::pause),
@@ -53,7 +56,35 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
   }
 
   private Response show(Request request) {
-    return Response.json(200, json(named(request)));
+    var subscription = named(request);
+    var group = request.query().get(GROUP);
+    return group == null
+        ? Response.json(200, json(subscription))
+        : TopicRoutes.withBrokers(() -> show(subscription, group));
+  }
+
+  /** The offsets are read last, because the topics grow until the sender is idle. */
+  private Response show(Subscription subscription, String group) {
+    if (group.isBlank() || group.length() > GROUP_CHARACTERS) {
+      throw Request.invalid(GROUP, "must have 1 to %d characters".formatted(GROUP_CHARACTERS));
+    }
+    if (subscription.definition().kafka().isEmpty()) {
+      throw Request.invalid(GROUP, "applies only to a subscription that publishes to Kafka");
+    }
+    var json = json(subscription);
+    List<Activity> unread = new ArrayList<>();
+    subscriptions
+        .topics()
+        .lags(subscription, group)
+        .forEach((topic, lag) -> {
+          if (lag > 0) {
+            unread.add(new Activity.UnreadRecords(group, topic, lag));
+          }
+        });
+    if (subscription.pause().isPresent() && !unread.isEmpty()) {
+      addActivity(json, unread);
+    }
+    return Response.json(200, json);
   }
 
   private Response put(Request request) {

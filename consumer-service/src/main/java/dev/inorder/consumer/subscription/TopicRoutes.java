@@ -29,7 +29,7 @@ public record TopicRoutes(Subscriptions subscriptions) {
         Route.post(Role.OPERATE, path + "/accept", request -> withBrokers(() -> accept(request))));
   }
 
-  private static Response withBrokers(Supplier<Response> work) {
+  static Response withBrokers(Supplier<Response> work) {
     try {
       return work.get();
     } catch (LookupFailed e) {

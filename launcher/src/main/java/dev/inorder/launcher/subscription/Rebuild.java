@@ -44,7 +44,7 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
     @Option(
         names = {"-y", "--yes"},
         description =
-            "Do not ask before a replay or a rebuild, and rebuild even if events are no longer stored or a replica of 0.4 runs. Resume even an unfinished rebuild.")
+            "Do not ask before a replay or a rebuild, and rebuild even if events are no longer stored, a reader may not have finished, or a replica of 0.4 runs. Resume even an unfinished rebuild.")
     private boolean isConfirmed;
 
     boolean isConfirmed() {
@@ -70,6 +70,8 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
 
   void run(Duration timeout) throws InterruptedException {
     var before = options.isEmptied ? requireIdle() : client.awaitQueued();
+    // A group that cannot be asked is refused before anything is paused.
+    client.consumerGroup().ifPresent(ignored -> client.statusWithReader());
     var confirmed = client.preview(request);
     confirm(before, confirmed);
     var paused = options.isEmptied ? before : prepare(timeout);
@@ -112,19 +114,34 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
           status.has("idle") ? ExitCode.NOT_YET : ExitCode.REFUSED,
           client.whyNotIdle(status) + "; do not empty the tables, and run the rebuild again");
     }
+    acceptLateRequests(status);
     if (options.command.isPresent()) {
       empty(options.command.get());
     } else if (!Question.confirm(
         output,
         List.of(
             "No handler is running. Now empty your tables.",
-            "A webhook receiver or Kafka reader must first finish all that it was given.",
-            "Then also empty the IDs or seqs that it keeps to drop repeats."),
+            "If a receiver or reader records events to drop repeats, mark its records as outdated."),
         "Are they empty?")) {
       throw refused(
           "the subscription stays paused; run the rebuild again, or resume it with --yes if you have emptied nothing");
     }
     return status;
+  }
+
+  /** A request that the receiver handles after the emptying comes before its flow's history. */
+  private void acceptLateRequests(JsonNode status) {
+    var risk = "requests have failed, and the receiver may still get or handle one that timed out";
+    if (status.has("webhook")
+        && status.path("failing_flows").asLong() > 0
+        && !options.isConfirmed
+        && !(options.asks()
+            && Question.confirm(
+                output, List.of("Some " + risk + "."), "Have you stopped or restarted it?"))) {
+      throw refused(
+          "the subscription stays paused, because %s; restart the receiver, run the rebuild again with --yes, and only then empty the tables"
+              .formatted(risk));
+    }
   }
 
   private void pause() {
@@ -143,9 +160,9 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
       lines.add(
           "It is paused (%s), and will be resumed.".formatted(status.path("reason").asText()));
     }
-    if (status.has("webhook") || status.has("kafka")) {
-      lines.add(
-          "Its receiver or reader must finish all that it was given before its tables are emptied. Inorder cannot see that.");
+    if (status.has("kafka") && client.consumerGroup().isEmpty() && !options.isConfirmed) {
+      throw refused(
+          "a Kafka reader must catch up before its tables are emptied; name its --consumer-group, or add --yes if you check that yourself");
     }
     if (options.asks()) {
       if (!Question.confirm(
@@ -201,7 +218,7 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
 
   /** After a finished rebuild, the tables are no longer empty. */
   private JsonNode requireIdle() {
-    var status = client.status();
+    var status = client.statusWithReader();
     if (!SubscriptionText.isPaused(status)) {
       throw refused(
           "--emptied needs a paused subscription, but %s is not; either a rebuild has finished, or you have to pause it and then empty the tables"
@@ -211,6 +228,7 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
       throw refused(client.whyNotIdle(status) + "; once it is idle, " + AGAIN);
     }
     pause();
+    acceptLateRequests(status);
     return status;
   }
 

@@ -13,8 +13,14 @@ import java.util.Optional;
  * Acts on one subscription, and waits for the results.
  *
  * @param source the only source that an action covers
+ * @param consumerGroup a Kafka reader that must catch up before the subscription counts as idle
  */
-record SubscriptionClient(Server consumer, String name, Optional<String> source, Output output) {
+record SubscriptionClient(
+    Server consumer,
+    String name,
+    Optional<String> source,
+    Optional<String> consumerGroup,
+    Output output) {
   static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(2);
   private static final Duration POLL = Duration.ofMillis(200);
 
@@ -23,6 +29,10 @@ record SubscriptionClient(Server consumer, String name, Optional<String> source,
 
   JsonNode status() {
     return consumer.get(path());
+  }
+
+  JsonNode statusWithReader() {
+    return consumer.get(path().with("consumer_group", consumerGroup));
   }
 
   JsonNode post(String action, ObjectNode request) {
@@ -40,14 +50,14 @@ record SubscriptionClient(Server consumer, String name, Optional<String> source,
   JsonNode awaitIdle(Duration timeout) throws InterruptedException {
     long start = System.nanoTime();
     var shown = "";
-    var status = status();
+    var status = statusWithReader();
     while (!status.path("idle").asBoolean(true) && System.nanoTime() - start < timeout.toNanos()) {
       if (System.nanoTime() - start > QUIET.toNanos() && !waitingFor(status).equals(shown)) {
         shown = waitingFor(status);
         output.warn("waiting for " + shown);
       }
       Thread.sleep(System.nanoTime() - start > QUIET.toNanos() ? QUIET : POLL);
-      status = status();
+      status = statusWithReader();
     }
     return status;
   }

@@ -61,7 +61,7 @@ public final class SubscriptionsCommand extends ClientCommand {
   private enum Action {
     LIST("", ""),
     SHOW("NAME", "--source --limit"),
-    PAUSE("NAME", "--actor --reason --dry-run --timeout"),
+    PAUSE("NAME", "--actor --reason --dry-run --timeout --consumer-group"),
     RESUME("NAME", "--actor --reason --dry-run --yes"),
     RETRY("NAME FLOW", "--actor --reason --dry-run --source --seq"),
     SKIP("NAME FLOW", "--actor --reason --dry-run --source --seq"),
@@ -69,7 +69,9 @@ public final class SubscriptionsCommand extends ClientCommand {
         "NAME",
         "--actor --reason --dry-run --source --flow --kinds --missed --skipped --seq --since --until --resend --yes"),
     CANCEL("NAME", "--actor --reason --dry-run --source --timeout"),
-    REBUILD("NAME", "--actor --reason --dry-run --timeout --empty-with --emptied --yes"),
+    REBUILD(
+        "NAME",
+        "--actor --reason --dry-run --timeout --consumer-group --empty-with --emptied --yes"),
     ACKNOWLEDGE("NAME", "--actor --reason --dry-run --source"),
     DELETE("NAME", "--dry-run");
 
@@ -133,6 +135,12 @@ public final class SubscriptionsCommand extends ClientCommand {
               + " for rebuild.")
   private Optional<Integer> timeout = Optional.empty();
 
+  @Option(
+      names = "--consumer-group",
+      paramLabel = "GROUP",
+      description = "Make pause or rebuild also wait until this Kafka reader has caught up.")
+  private Optional<String> consumerGroup = Optional.empty();
+
   @Mixin private ReplayOptions filters = new ReplayOptions();
   @Mixin private Rebuild.Options steps = new Rebuild.Options();
 
@@ -175,7 +183,9 @@ public final class SubscriptionsCommand extends ClientCommand {
         given.equals(action.arguments),
         action.arguments.isEmpty() ? "takes no argument" : "takes " + action.arguments);
     for (var option : command.commandLine().getParseResult().matchedOptions()) {
-      require(action.options.contains(option.longestName()), "takes no " + option.longestName());
+      require(
+          List.of(action.options.split(" ")).contains(option.longestName()),
+          "takes no " + option.longestName());
     }
     boolean isAccounting =
         Set.of(Action.REPLAY, Action.CANCEL, Action.REBUILD, Action.ACKNOWLEDGE).contains(action);
@@ -258,7 +268,8 @@ public final class SubscriptionsCommand extends ClientCommand {
                 .post(
                     action.word(), steps.isConfirmed() ? request().put("force", true) : request());
     output.print(List.of(result(response) + "subscription " + name));
-    if (action == Action.PAUSE && !response.path("idle").asBoolean()) {
+    if (action == Action.PAUSE
+        && (consumerGroup.isPresent() || !response.path("idle").asBoolean())) {
       awaitIdle((ObjectNode) response);
     }
     output.print(response, List::of);
@@ -272,7 +283,7 @@ public final class SubscriptionsCommand extends ClientCommand {
     if (!status.path("idle").asBoolean()) {
       var why = client().whyNotIdle(status);
       output.warn(why);
-      if (timeout.isPresent()) {
+      if (timeout.isPresent() || consumerGroup.isPresent()) {
         output.failLater(
             new CommandFailed(status.has("idle") ? ExitCode.NOT_YET : ExitCode.REFUSED, why));
       }
@@ -401,7 +412,7 @@ public final class SubscriptionsCommand extends ClientCommand {
   }
 
   private SubscriptionClient client() {
-    return new SubscriptionClient(servers.consumer(), name, source, output);
+    return new SubscriptionClient(servers.consumer(), name, source, consumerGroup, output);
   }
 
   private Duration timeout(int defaultSeconds) {

@@ -27,4 +27,7 @@ public sealed interface Activity {
 
   /** A replica that cannot report its requests, which therefore count until their timeout. */
   record SilentSender(Duration left) implements Activity {}
+
+  /** A Kafka consumer group that the operator has named, and its records left in one topic. */
+  record UnreadRecords(String group, String topic, long records) implements Activity {}
 }

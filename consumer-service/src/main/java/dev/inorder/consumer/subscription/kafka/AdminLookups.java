@@ -2,6 +2,7 @@ package dev.inorder.consumer.subscription.kafka;
 
 import static dev.inorder.kafka.Brokers.isCausedBy;
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toMap;
 
 import dev.inorder.consumer.subscription.topic.KafkaCluster;
 import dev.inorder.consumer.subscription.topic.TopicIdentity;
@@ -15,14 +16,19 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicCollection;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -30,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks the brokers with one admin client, which connects at the first request. Except for {@link
- * #isCompacted}, the permission to write to a topic is enough.
+ * #isCompacted} and {@link #lag}, the permission to write to a topic is enough.
  */
 final class AdminLookups implements KafkaCluster {
   private final Brokers brokers;
@@ -74,6 +80,21 @@ final class AdminLookups implements KafkaCluster {
       }
       throw isCausedBy(e, TopicAuthorizationException.class)
           ? new LookupFailed("the login lacks the permission DescribeConfigs", e)
+          : e;
+    }
+  }
+
+  @Override
+  public long lag(String group, String topic) {
+    var partitions =
+        IntStream.range(0, describe(topic, Duration.ZERO).partitions())
+            .mapToObj(number -> new TopicPartition(topic, number))
+            .toList();
+    try {
+      return partitions.isEmpty() ? 0 : ask(topic, open -> open.lag(group, partitions));
+    } catch (LookupFailed e) {
+      throw isCausedBy(e, GroupAuthorizationException.class)
+          ? new LookupFailed("the login lacks the permission Describe on group " + group, e)
           : e;
     }
   }
@@ -233,6 +254,27 @@ final class AdminLookups implements KafkaCluster {
     private static TopicIdentity identity(String cluster, TopicDescription topic) {
       var id = Objects.requireNonNullElse(topic.topicId(), Uuid.ZERO_UUID);
       return new TopicIdentity(cluster, id.toString(), topic.partitions().size());
+    }
+
+    long lag(String group, List<TopicPartition> partitions) {
+      var committed =
+          await(all -> all.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
+      var starts = offsets(partitions, OffsetSpec.earliest());
+      long lag = 0;
+      for (var end : offsets(partitions, OffsetSpec.latest()).entrySet()) {
+        long start = requireNonNull(starts.get(end.getKey())).offset();
+        var next = committed.get(end.getKey());
+        // A reader whose offset is out of range may start again at the beginning.
+        boolean isInRange = next != null && next.offset() <= end.getValue().offset();
+        lag += end.getValue().offset() - Math.max(start, isInRange ? next.offset() : 0);
+      }
+      return lag;
+    }
+
+    private Map<TopicPartition, ListOffsetsResultInfo> offsets(
+        List<TopicPartition> partitions, OffsetSpec which) {
+      var request = partitions.stream().collect(toMap(each -> each, each -> which));
+      return await(all -> all.listOffsets(request).all());
     }
 
     <T> T await(Function<Admin, KafkaFuture<T>> request) {

@@ -22,6 +22,14 @@ public interface KafkaCluster extends AutoCloseable {
    */
   boolean isCompacted(String topic);
 
+  /**
+   * How far a consumer group's committed offsets are from the end of a topic, or 0 if that does not
+   * exist. A partition without an offset counts in full.
+   *
+   * @throws LookupFailed if the brokers do not tell
+   */
+  long lag(String group, String topic);
+
   /** Makes the next request start again from the configured address. */
   void reconnect();
 

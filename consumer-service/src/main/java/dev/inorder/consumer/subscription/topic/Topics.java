@@ -9,7 +9,10 @@ import dev.inorder.event.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -212,6 +215,23 @@ public final class Topics implements AutoCloseable {
       }
     }
     return warnings;
+  }
+
+  /**
+   * A consumer group's lag in each topic of a Kafka subscription.
+   *
+   * @throws LookupFailed if the brokers do not tell, or the topics are unknown
+   */
+  public Map<String, Long> lags(Subscription subscription, String group) {
+    var definition = subscription.definition();
+    var names = names(subscription, definition.kafka().orElseThrow(), definition.kinds());
+    if (names.isEmpty()) {
+      throw new LookupFailed(
+          "no topic of the subscription is remembered yet", new NoSuchElementException());
+    }
+    Map<String, Long> lags = new TreeMap<>();
+    names.forEach(name -> lags.put(name, brokers().lag(group, name)));
+    return lags;
   }
 
   private List<String> names(Subscription subscription, Kafka kafka, List<String> kinds) {

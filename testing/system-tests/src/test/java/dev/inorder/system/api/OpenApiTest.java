@@ -154,6 +154,7 @@ class OpenApiTest {
     inspection.ask(Asked.read("consumer-topics.requests"));
     topic.broker().kill();
     ask(inspection, "GET " + mail + "/topics -> 502 kafka_unavailable");
+    ask(inspection, "GET " + mail + "?consumer_group=mailer -> 502 kafka_unavailable");
     var accept = "{\"actor\":\"anna\",\"reason\":\"again\",\"change\":\"cluster\"}";
     ask(inspection, "POST " + mail + "/topics/accept " + accept + " -> 502 kafka_unavailable");
     ask(inspection, "DELETE " + mail + " -> 200 deleted");

@@ -9,11 +9,16 @@ import dev.inorder.fixtures.kafka.ScratchTopic;
 import dev.inorder.launcher.InorderCommand;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.system.api.Served;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +68,79 @@ class TopicsCommandTest {
       broker.kill();
       assertThat(refused("topics events", 3)).contains("no Kafka broker responded");
     }
+  }
+
+  @Test
+  void rebuildEmptiesNothingUntilTheReaderHasCaughtUp() {
+    try (var broker = KafkaBroker.begin();
+        var served =
+            Served.consumer(
+                folder.resolve("consumer.db"), 10, Map.of("CONSUMER_KAFKA", broker.address()))) {
+      var topic = new ScratchTopic(broker, "shop").create();
+      var consumer = sendOneEvent(served, "{\"kafka\":{\"topic\":\"shop\"}}");
+      await().until(() -> !topic.records().isEmpty());
+      var rebuild = "subscriptions rebuild events --reason r ";
+
+      assertThat(refused(rebuild + "--empty-with false", 1)).contains("--consumer-group");
+      assertThat(consumer.get("/subscriptions/events").body().has("idle")).isFalse();
+      assertThat(refused(rebuild + "--empty-with false --consumer-group stock --timeout 1", 4))
+          .contains("consumer group stock, whose lag in topic shop is 1");
+      refused("subscriptions pause events --reason r --consumer-group stock --timeout 0", 4);
+      assertThat(refused(rebuild + "--emptied --consumer-group stock", 1)).contains("whose lag");
+
+      var partition = new TopicPartition("shop", topic.records().getFirst().partition());
+      var end = Map.of(partition, new OffsetAndMetadata(1));
+      topic.administer(admin -> admin.alterConsumerGroupOffsets("stock", end).all());
+      assertThat(run(rebuild + "--empty-with true --consumer-group stock")).contains("resumed");
+      await().until(() -> topic.records().size() == 2);
+    }
+  }
+
+  @Test
+  void rebuildEmptiesNothingWhileAFailedWebhookMayBeOnItsWay() throws IOException {
+    try (var served = Served.consumer(folder.resolve("consumer.db"), 10, Map.of());
+        var receiver = new SilentReceiver()) {
+      var consumer = sendOneEvent(served, receiver.definition());
+      await()
+          .until(() ->
+              consumer.get("/subscriptions/events").body().path("failing_flows").asInt() == 1);
+      var rebuild = "subscriptions rebuild events --reason r --empty-with ";
+
+      assertThat(refused(rebuild + "false", 1)).contains("restart the receiver");
+      assertThat(refused(rebuild + "false --consumer-group stock", 2)).contains("Kafka");
+      assertThat(run(rebuild + "true --yes")).contains("resumed");
+    }
+  }
+
+  /** It accepts connections, and never responds. */
+  private static final class SilentReceiver implements AutoCloseable {
+    private final ServerSocket socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+
+    SilentReceiver() throws IOException {}
+
+    String definition() {
+      return "{\"webhook\":{\"url\":\"http://127.0.0.1:%d/\",\"secrets\":[\"whsec_%s\"],\"timeout_ms\":200}}"
+          .formatted(socket.getLocalPort(), "A".repeat(32));
+    }
+
+    @Override
+    public void close() throws IOException {
+      socket.close();
+    }
+  }
+
+  private Client sendOneEvent(Served served, String definition) {
+    url = "http://127.0.0.1:" + served.port();
+    var consumer = new Client(URI.create(url));
+    consumer.put("/flow-types/log", "{\"type\":\"log\"}");
+    assertThat(consumer.put("/subscriptions/events", definition).status()).isEqualTo(201);
+    consumer.post(
+        "/inbox",
+        """
+        {"event_id":"A1","flow_id":"A","kind":"log.noted","payload":{},"schema":1,"seq":1}\
+        """);
+    consumer.post("/projection/A/apply", "{\"max_steps\":1}");
+    return consumer;
   }
 
   private String run(String command) {

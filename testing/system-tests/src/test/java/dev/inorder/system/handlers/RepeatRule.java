@@ -5,6 +5,7 @@ import dev.inorder.system.StackTest;
 import dev.inorder.system.handlers.ReceiverLog.Entry;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
@@ -24,27 +25,35 @@ public final class RepeatRule {
   private RepeatRule() {}
 
   /**
-   * The messages that a new reader processes if it lets replays redo its work, each with the rule's
-   * verdict as its {@code is_history}. It leaves nothing in the PostgreSQL database.
+   * The messages that a reader processes after a rebuild if it lets replays redo its work, each
+   * with the rule's verdict as its {@code is_history}. It leaves nothing in the PostgreSQL
+   * database.
    */
-  public static List<Entry> processed(String url, List<Entry> log)
+  public static List<Entry> processed(String url, List<Entry> beforeRebuild, List<Entry> log)
       throws IOException, SQLException {
     var manual = Files.readString(StackTest.HOME.resolve("docs/develop/repeats.md"));
-    var received = log.stream().filter(Entry::isAcknowledgement).toList();
+    var snippets = manual.split("```(sql)?", -1);
     try (var connection = DriverManager.getConnection(url);
         var statement = connection.createStatement()) {
       connection.setAutoCommit(false);
       // The table is not analysed while it grows within this transaction.
       statement.execute("CREATE SCHEMA reader; SET search_path = reader; SET enable_seqscan = off");
-      statement.execute(manual.split("```(sql)?", -1)[1]);
-      // PostgreSQL's JSON operators reject an escaped NUL.
-      var texts = received.stream().map(entry -> entry.text().replace("u0000", "u2400")).toArray();
-      return Jdbc.read(
-          connection,
-          NEW,
-          row -> judged(received.get(row.getInt(1) - 1), !row.getString(2).equals("new")),
-          connection.createArrayOf("text", texts));
+      statement.execute(snippets[1]);
+      read(connection, beforeRebuild);
+      statement.execute("CREATE TABLE stock ();" + snippets[3]);
+      return read(connection, log);
     }
+  }
+
+  private static List<Entry> read(Connection connection, List<Entry> log) throws SQLException {
+    var received = log.stream().filter(Entry::isAcknowledgement).toList();
+    // PostgreSQL's JSON operators reject an escaped NUL.
+    var texts = received.stream().map(entry -> entry.text().replace("u0000", "u2400")).toArray();
+    return Jdbc.read(
+        connection,
+        NEW,
+        row -> judged(received.get(row.getInt(1) - 1), !row.getString(2).equals("new")),
+        connection.createArrayOf("text", texts));
   }
 
   private static Entry judged(Entry entry, boolean isHistory) {

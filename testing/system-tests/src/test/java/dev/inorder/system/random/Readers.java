@@ -83,7 +83,8 @@ final class Readers implements AutoCloseable {
   }
 
   /**
-   * Empties the readers' tables and {@code seen}, after they have read all that they were given.
+   * Empties the readers' tables and marks {@code seen} as outdated, after they have read all that
+   * they were given.
    */
   void empty() throws Exception {
     for (var name : subscriptions()) {
@@ -109,7 +110,8 @@ final class Readers implements AutoCloseable {
   /** The payloads that a reader has processed in each flow. History is marked as such. */
   Map<String, List<String>> processed(String name) throws Exception {
     var log = received(name);
-    return RepeatRule.processed(url, log.subList(forgotten.getOrDefault(name, 0), log.size()))
+    int rebuiltAt = forgotten.getOrDefault(name, 0);
+    return RepeatRule.processed(url, log.subList(0, rebuiltAt), log.subList(rebuiltAt, log.size()))
         .stream()
         .collect(groupingBy(Entry::flow, mapping(Readers::effect, toList())));
   }

@@ -41,6 +41,7 @@ class RepeatRuleIT {
     REPLAY_BEFORE_KNOWN_EVENTS(Shop::replayBeforeKnownEvents),
     RECREATE_TOPIC(Shop::recreateTopic),
     REBUILD(Shop::rebuildOverAKill),
+    REBUILD_BEFORE_KNOWN_EVENTS(Shop::rebuildBeforeKnownEvents),
     ADD_PARTITION(Shop::addPartition);
 
     @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.

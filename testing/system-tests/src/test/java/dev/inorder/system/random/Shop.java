@@ -168,11 +168,15 @@ final class Shop implements AutoCloseable {
 
   /** After the restore, events that the readers have had are waiting again. */
   void replayBeforeKnownEvents() throws Exception {
+    restoreKnownEvents(() -> replay(anyFlow()));
+  }
+
+  private void restoreKnownEvents(Task beforeResuming) throws Exception {
     verify();
     act("pause", Stage.SIGNATURE);
     appendToEachFlow();
     awaitApplied(shop);
-    var restore = backUp(() -> replay(anyFlow()));
+    var restore = backUp(beforeResuming);
     act("resume", Stage.SIGNATURE);
     verify();
     restore.run();
@@ -199,6 +203,16 @@ final class Shop implements AutoCloseable {
   /** Follows the manual's script. The events that were still waiting are no history. */
   void rebuildOverAKill() throws Exception {
     verify();
+    rebuild();
+    restart(() -> {});
+  }
+
+  /** After the restore, events that the readers have had are waiting, and send no mail again. */
+  void rebuildBeforeKnownEvents() throws Exception {
+    restoreKnownEvents(this::rebuild);
+  }
+
+  private void rebuild() throws Exception {
     for (var name : readers.subscriptions()) {
       shop.run("subscriptions", "pause", name, "--reason=test", "--timeout=120");
     }
@@ -207,9 +221,9 @@ final class Shop implements AutoCloseable {
     FLOWS.forEach(this::expectHistory);
     appendToEachFlow();
     for (var name : readers.subscriptions()) {
-      shop.run("subscriptions", "rebuild", name, "--reason=test", "--emptied");
+      // The topic's reader has no consumer group.
+      shop.run("subscriptions", "rebuild", name, "--reason=test", "--emptied", "--yes");
     }
-    restart(() -> {});
   }
 
   /** Follows the manual's steps, with events in flight and a kill during the hold. */

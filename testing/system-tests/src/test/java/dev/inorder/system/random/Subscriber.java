@@ -31,7 +31,7 @@ record Subscriber(Stage stage, Inbox inbox, String name, Predicate<Event> wants)
       var judge = judge();
       var faults = judge.ofReceiver(log);
       return faults.isEmpty()
-          ? judge.ofReader(RepeatRule.processed(stage.server.url(), log))
+          ? judge.ofReader(RepeatRule.processed(stage.server.url(), List.of(), log))
           : faults;
     }
     var rows = rows();
