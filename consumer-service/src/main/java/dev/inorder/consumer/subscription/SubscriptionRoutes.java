@@ -73,14 +73,16 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
     }
     var json = json(subscription);
     List<Activity> unread = new ArrayList<>();
-    subscriptions
-        .topics()
-        .lags(subscription, group)
-        .forEach((topic, lag) -> {
-          if (lag > 0) {
-            unread.add(new Activity.UnreadRecords(group, topic, lag));
-          }
-        });
+    var lags = subscriptions.topics().lags(subscription, group);
+    if (lags.isEmpty()) {
+      throw Request.invalid(
+          GROUP, "has no committed offset in the subscription's topics; check its name");
+    }
+    lags.forEach((topic, lag) -> {
+      if (lag > 0) {
+        unread.add(new Activity.UnreadRecords(group, topic, lag));
+      }
+    });
     if (subscription.pause().isPresent() && !unread.isEmpty()) {
       addActivity(json, unread);
     }
@@ -185,10 +187,11 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
   }
 
   private ObjectNode json(Subscription subscription) {
+    // This is read first, so that the backlog of an idle subscription has its last failures.
+    var activity =
+        subscription.pause().map(ignored -> subscriptions.activity().apply(subscription));
     var json = SubscriptionJson.subscription(subscription, subscriptions.backlog(subscription));
-    if (subscription.pause().isPresent()) {
-      addActivity(json, subscriptions.activity().apply(subscription));
-    }
+    activity.ifPresent(found -> addActivity(json, found));
     long skipped = subscriptions.skipped(subscription);
     if (skipped > 0) {
       json.put("skipped", skipped);

@@ -26,6 +26,8 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
   static final String UNFINISHED = "unfinished rebuild";
 
   private static final int REASON_CHARACTERS = 900;
+  private static final String MARK_OUTDATED =
+      "What the receiver or reader keeps to drop repeats must be marked as outdated when its tables are emptied, or it drops the replay.";
   private static final String AGAIN = "run the rebuild again, and empty the tables again";
 
   /** How the tables are emptied, and whether to ask first. */
@@ -42,9 +44,15 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
     private boolean isEmptied;
 
     @Option(
+        names = "--reader-done",
+        description =
+            "You make sure that a webhook receiver or Kafka reader has finished all that it was given before its tables are emptied.")
+    private boolean isReaderDone;
+
+    @Option(
         names = {"-y", "--yes"},
         description =
-            "Do not ask before a replay or a rebuild, and rebuild even if events are no longer stored, a reader may not have finished, or a replica of 0.4 runs. Resume even an unfinished rebuild.")
+            "Do not ask before a replay or a rebuild, and rebuild even if events are no longer stored or a replica of 0.4 runs. Resume even an unfinished rebuild.")
     private boolean isConfirmed;
 
     boolean isConfirmed() {
@@ -65,7 +73,10 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
 
   void preview() {
     var plan = client.preview(request);
-    output.print(plan, () -> describe(plan));
+    var lines = describe(plan);
+    doubt(client.statusWithReader())
+        .ifPresent(why -> lines.add("It needs --reader-done, because " + why + "."));
+    output.print(plan, () -> lines);
   }
 
   void run(Duration timeout) throws InterruptedException {
@@ -98,9 +109,10 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
         () ->
             List.of(
                 "resumed: subscription " + client.name(),
-                "The model is %s when the lag is 0. It is %,d now."
+                "The model is %s when the lag is 0%s. It is %,d now."
                     .formatted(
                         notStored == 0 ? "complete" : "rebuilt from the stored events",
+                        status.has("kafka") ? " and the reader has caught up" : "",
                         status.path("lag").asLong())));
   }
 
@@ -114,14 +126,14 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
           status.has("idle") ? ExitCode.NOT_YET : ExitCode.REFUSED,
           client.whyNotIdle(status) + "; do not empty the tables, and run the rebuild again");
     }
-    acceptLateRequests(status);
+    requireReaderDone(status, options.asks());
     if (options.command.isPresent()) {
       empty(options.command.get());
     } else if (!Question.confirm(
         output,
-        List.of(
-            "No handler is running. Now empty your tables.",
-            "If a receiver or reader records events to drop repeats, mark its records as outdated."),
+        hasReader(status)
+            ? List.of("No handler is running. Now empty your tables.", MARK_OUTDATED)
+            : List.of("No handler is running. Now empty your tables."),
         "Are they empty?")) {
       throw refused(
           "the subscription stays paused; run the rebuild again, or resume it with --yes if you have emptied nothing");
@@ -129,19 +141,45 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
     return status;
   }
 
-  /** A request that the receiver handles after the emptying comes before its flow's history. */
-  private void acceptLateRequests(JsonNode status) {
-    var risk = "requests have failed, and the receiver may still get or handle one that timed out";
-    if (status.has("webhook")
-        && status.path("failing_flows").asLong() > 0
-        && !options.isConfirmed
-        && !(options.asks()
-            && Question.confirm(
-                output, List.of("Some " + risk + "."), "Have you stopped or restarted it?"))) {
-      throw refused(
-          "the subscription stays paused, because %s; restart the receiver, run the rebuild again with --yes, and only then empty the tables"
-              .formatted(risk));
+  /**
+   * Why a reader may still get or handle a message, which would then come before its flow's
+   * history. It is empty if Inorder can rule that out, or the operator has.
+   */
+  private Optional<String> doubt(JsonNode status) {
+    if (options.isReaderDone || !hasReader(status)) {
+      return Optional.empty();
     }
+    if (status.has("webhook")) {
+      return Optional.of(
+          "a request that timed out may still be on its way; restart the receiver once the subscription is idle");
+    }
+    if (options.isEmptied || client.consumerGroup().isEmpty()) {
+      return Optional.of(
+          "the Kafka reader must first have caught up; give %s its --consumer-group"
+              .formatted(options.isEmptied ? "pause" : "rebuild"));
+    }
+    return Optional.of("Kafka may still store a record whose write has failed; repair that first")
+        .filter(ignored -> status.path("failing_flows").asLong() > 0);
+  }
+
+  private void requireReaderDone(JsonNode status, boolean mayAsk) {
+    var doubt = doubt(status);
+    if (doubt.isPresent()
+        && !(mayAsk
+            && Question.confirm(
+                output,
+                List.of("Before the tables are emptied, note that " + doubt.get() + "."),
+                "Has it finished all that it was given?"))) {
+      throw refused(
+          doubt.get()
+              + (options.isEmptied
+                  ? ". If you did not do so before you emptied the tables, do it and empty them again. Then add --reader-done"
+                  : ". Add --reader-done if you make sure of that yourself"));
+    }
+  }
+
+  private static boolean hasReader(JsonNode status) {
+    return status.has("webhook") || status.has("kafka");
   }
 
   private void pause() {
@@ -160,9 +198,11 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
       lines.add(
           "It is paused (%s), and will be resumed.".formatted(status.path("reason").asText()));
     }
-    if (status.has("kafka") && client.consumerGroup().isEmpty() && !options.isConfirmed) {
-      throw refused(
-          "a Kafka reader must catch up before its tables are emptied; name its --consumer-group, or add --yes if you check that yourself");
+    if (hasReader(status)) {
+      lines.add(MARK_OUTDATED);
+    }
+    if (options.isEmptied || !options.asks()) {
+      requireReaderDone(status, false);
     }
     if (options.asks()) {
       if (!Question.confirm(
@@ -228,7 +268,6 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
       throw refused(client.whyNotIdle(status) + "; once it is idle, " + AGAIN);
     }
     pause();
-    acceptLateRequests(status);
     return status;
   }
 

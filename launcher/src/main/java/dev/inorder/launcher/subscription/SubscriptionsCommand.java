@@ -71,7 +71,7 @@ public final class SubscriptionsCommand extends ClientCommand {
     CANCEL("NAME", "--actor --reason --dry-run --source --timeout"),
     REBUILD(
         "NAME",
-        "--actor --reason --dry-run --timeout --consumer-group --empty-with --emptied --yes"),
+        "--actor --reason --dry-run --timeout --consumer-group --reader-done --empty-with --emptied --yes"),
     ACKNOWLEDGE("NAME", "--actor --reason --dry-run --source"),
     DELETE("NAME", "--dry-run");
 

@@ -22,6 +22,7 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.TopicPartition;
@@ -90,8 +91,25 @@ final class AdminLookups implements KafkaCluster {
         IntStream.range(0, describe(topic, Duration.ZERO).partitions())
             .mapToObj(number -> new TopicPartition(topic, number))
             .toList();
+    if (partitions.isEmpty()) {
+      return 0;
+    }
+    var committed = offsetsOf(group);
+    return ask(topic, open -> open.lag(committed, partitions));
+  }
+
+  @Override
+  public List<String> topicsOf(String group) {
+    return offsetsOf(group).keySet().stream().map(TopicPartition::topic).distinct().toList();
+  }
+
+  private Map<TopicPartition, OffsetAndMetadata> offsetsOf(String group) {
     try {
-      return partitions.isEmpty() ? 0 : ask(topic, open -> open.lag(group, partitions));
+      return ask(
+          "",
+          open ->
+              open.await(
+                  all -> all.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata()));
     } catch (LookupFailed e) {
       throw isCausedBy(e, GroupAuthorizationException.class)
           ? new LookupFailed("the login lacks the permission Describe on group " + group, e)
@@ -256,9 +274,7 @@ final class AdminLookups implements KafkaCluster {
       return new TopicIdentity(cluster, id.toString(), topic.partitions().size());
     }
 
-    long lag(String group, List<TopicPartition> partitions) {
-      var committed =
-          await(all -> all.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
+    long lag(Map<TopicPartition, OffsetAndMetadata> committed, List<TopicPartition> partitions) {
       var starts = offsets(partitions, OffsetSpec.earliest());
       long lag = 0;
       for (var end : offsets(partitions, OffsetSpec.latest()).entrySet()) {

@@ -1,6 +1,7 @@
 package dev.inorder.consumer.subscription.topic;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Asks the consumer's brokers about topics. No method creates one. */
@@ -21,6 +22,13 @@ public interface KafkaCluster extends AutoCloseable {
    * @throws LookupFailed if the brokers do not tell
    */
   boolean isCompacted(String topic);
+
+  /**
+   * The topics in which a consumer group has committed offsets.
+   *
+   * @throws LookupFailed if the brokers do not tell
+   */
+  List<String> topicsOf(String group);
 
   /**
    * How far a consumer group's committed offsets are from the end of a topic, or 0 if that does not

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -218,16 +217,19 @@ public final class Topics implements AutoCloseable {
   }
 
   /**
-   * A consumer group's lag in each topic of a Kafka subscription.
+   * A consumer group's lag in each topic of a Kafka subscription, or nothing if it has an offset in
+   * none.
    *
-   * @throws LookupFailed if the brokers do not tell, or the topics are unknown
+   * @throws LookupFailed if the brokers do not tell
    */
   public Map<String, Long> lags(Subscription subscription, String group) {
     var definition = subscription.definition();
-    var names = names(subscription, definition.kafka().orElseThrow(), definition.kinds());
-    if (names.isEmpty()) {
-      throw new LookupFailed(
-          "no topic of the subscription is remembered yet", new NoSuchElementException());
+    var kafka = definition.kafka().orElseThrow();
+    // These include the topics that release 0.4 has written to, and those that a restore has
+    // forgotten.
+    var names = new TreeSet<>(brokers().topicsOf(group).stream().filter(kafka::covers).toList());
+    if (!names.isEmpty()) {
+      names.addAll(names(subscription, kafka, definition.kinds()));
     }
     Map<String, Long> lags = new TreeMap<>();
     names.forEach(name -> lags.put(name, brokers().lag(group, name)));

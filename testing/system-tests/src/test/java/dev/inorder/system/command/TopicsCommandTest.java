@@ -82,15 +82,21 @@ class TopicsCommandTest {
       var rebuild = "subscriptions rebuild events --reason r ";
 
       assertThat(refused(rebuild + "--empty-with false", 1)).contains("--consumer-group");
+      assertThat(refused(rebuild + "--empty-with false --consumer-group stock", 2))
+          .contains("check its name");
+      assertThat(run(rebuild + "--dry-run")).contains("needs --reader-done");
       assertThat(consumer.get("/subscriptions/events").body().has("idle")).isFalse();
+
+      commitOffset(topic, 0);
       assertThat(refused(rebuild + "--empty-with false --consumer-group stock --timeout 1", 4))
           .contains("consumer group stock, whose lag in topic shop is 1");
       refused("subscriptions pause events --reason r --consumer-group stock --timeout 0", 4);
       assertThat(refused(rebuild + "--emptied --consumer-group stock", 1)).contains("whose lag");
+      assertThat(refused(rebuild + "--empty-with false --yes", 1)).contains("--reader-done");
 
-      var partition = new TopicPartition("shop", topic.records().getFirst().partition());
-      var end = Map.of(partition, new OffsetAndMetadata(1));
-      topic.administer(admin -> admin.alterConsumerGroupOffsets("stock", end).all());
+      commitOffset(topic, 1);
+      assertThat(refused(rebuild + "--emptied --consumer-group stock", 1))
+          .contains("empty them again");
       assertThat(run(rebuild + "--empty-with true --consumer-group stock")).contains("resumed");
       await().until(() -> topic.records().size() == 2);
     }
@@ -106,10 +112,16 @@ class TopicsCommandTest {
               consumer.get("/subscriptions/events").body().path("failing_flows").asInt() == 1);
       var rebuild = "subscriptions rebuild events --reason r --empty-with ";
 
-      assertThat(refused(rebuild + "false", 1)).contains("restart the receiver");
+      assertThat(refused(rebuild + "false --yes", 1)).contains("restart the receiver");
       assertThat(refused(rebuild + "false --consumer-group stock", 2)).contains("Kafka");
-      assertThat(run(rebuild + "true --yes")).contains("resumed");
+      assertThat(run(rebuild + "true --reader-done")).contains("outdated", "resumed");
     }
+  }
+
+  private static void commitOffset(ScratchTopic topic, long offset) {
+    var partition = new TopicPartition(topic.name(), topic.records().getFirst().partition());
+    var offsets = Map.of(partition, new OffsetAndMetadata(offset));
+    topic.administer(admin -> admin.alterConsumerGroupOffsets("stock", offsets).all());
   }
 
   /** It accepts connections, and never responds. */

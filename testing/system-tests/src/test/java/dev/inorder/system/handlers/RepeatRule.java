@@ -40,7 +40,7 @@ public final class RepeatRule {
       statement.execute("CREATE SCHEMA reader; SET search_path = reader; SET enable_seqscan = off");
       statement.execute(snippets[1]);
       read(connection, beforeRebuild);
-      statement.execute("CREATE TABLE stock ();" + snippets[3]);
+      statement.execute("CREATE TABLE stock ();" + snippets[3].replaceAll("BEGIN;|COMMIT;", ""));
       return read(connection, log);
     }
   }

@@ -221,8 +221,7 @@ final class Shop implements AutoCloseable {
     FLOWS.forEach(this::expectHistory);
     appendToEachFlow();
     for (var name : readers.subscriptions()) {
-      // The topic's reader has no consumer group.
-      shop.run("subscriptions", "rebuild", name, "--reason=test", "--emptied", "--yes");
+      shop.run("subscriptions", "rebuild", name, "--reason=test", "--emptied", "--reader-done");
     }
   }
 
