@@ -73,16 +73,14 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
 
   void preview() {
     var plan = client.preview(request);
-    var lines = describe(plan);
-    doubt(client.statusWithReader())
-        .ifPresent(why -> lines.add("It needs --reader-done, because " + why + "."));
+    var status = client.statusWithReader();
+    var lines = describe(status, plan);
+    doubt(status).ifPresent(why -> lines.add("It needs --reader-done, because " + why + "."));
     output.print(plan, () -> lines);
   }
 
   void run(Duration timeout) throws InterruptedException {
     var before = options.isEmptied ? requireIdle() : client.awaitQueued();
-    // A group that cannot be asked is refused before anything is paused.
-    client.consumerGroup().ifPresent(ignored -> client.statusWithReader());
     var confirmed = client.preview(request);
     confirm(before, confirmed);
     var paused = options.isEmptied ? before : prepare(timeout);
@@ -109,7 +107,7 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
         () ->
             List.of(
                 "resumed: subscription " + client.name(),
-                "The model is %s when the lag is 0%s. It is %,d now."
+                "The model is %s when the lag is 0%s. The lag is %,d now."
                     .formatted(
                         notStored == 0 ? "complete" : "rebuilt from the stored events",
                         status.has("kafka") ? " and the reader has caught up" : "",
@@ -151,7 +149,7 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
     }
     if (status.has("webhook")) {
       return Optional.of(
-          "a request that timed out may still be on its way; restart the receiver once the subscription is idle");
+          "a request that timed out may still be on its way; restart the receiver between the pause and the emptying, for example in --empty-with");
     }
     if (options.isEmptied || client.consumerGroup().isEmpty()) {
       return Optional.of(
@@ -193,13 +191,10 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
     if (!plan.has("waiting")) {
       throw refused("the consumer does not support rebuild; upgrade it to release 0.5 or newer");
     }
-    var lines = describe(plan);
+    var lines = describe(status, plan);
     if (SubscriptionText.isPaused(status)) {
       lines.add(
           "It is paused (%s), and will be resumed.".formatted(status.path("reason").asText()));
-    }
-    if (hasReader(status)) {
-      lines.add(MARK_OUTDATED);
     }
     if (options.isEmptied || !options.asks()) {
       requireReaderDone(status, false);
@@ -227,13 +222,16 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
     return plan.path("not_stored").asLong() - plan.path("erased").asLong();
   }
 
-  private List<String> describe(JsonNode plan) {
+  private List<String> describe(JsonNode status, JsonNode plan) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "A rebuild of subscription %s replays %s."
             .formatted(client.name(), MissText.events(plan.path("events"))));
     lines.add("It keeps the order only within each flow, not between flows.");
     lines.addAll(MissText.limits(plan));
+    if (hasReader(status)) {
+      lines.add(MARK_OUTDATED);
+    }
     return lines;
   }
 

@@ -148,6 +148,8 @@ public final class SubscriptionsCommand extends ClientCommand {
   public Integer call() throws InterruptedException {
     checkUsage();
     try {
+      // A group that cannot be asked is refused before anything is paused.
+      consumerGroup.ifPresent(ignored -> client().statusWithReader());
       switch (action) {
         case LIST -> list();
         case SHOW -> show();

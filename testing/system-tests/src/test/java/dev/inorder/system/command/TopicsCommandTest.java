@@ -84,7 +84,8 @@ class TopicsCommandTest {
       assertThat(refused(rebuild + "--empty-with false", 1)).contains("--consumer-group");
       assertThat(refused(rebuild + "--empty-with false --consumer-group stock", 2))
           .contains("check its name");
-      assertThat(run(rebuild + "--dry-run")).contains("needs --reader-done");
+      refused("subscriptions pause events --reason r --consumer-group stock", 2);
+      assertThat(run(rebuild + "--dry-run")).contains("needs --reader-done", "outdated");
       assertThat(consumer.get("/subscriptions/events").body().has("idle")).isFalse();
 
       commitOffset(topic, 0);
