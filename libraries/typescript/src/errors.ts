@@ -85,6 +85,12 @@ export function describe(error: unknown): string {
   return (inspect(error) + cause).slice(0, 1000).replace(/\p{Cc}+/gu, ' ');
 }
 
+/** Returns that line, and then where the error was thrown. */
+export function withStackTrace(error: unknown): string {
+  const frames = error instanceof Error ? String(error.stack).match(/^ {4}at \P{Cc}*/gmu) ?? [] : [];
+  return [describe(error), ...frames.map(frame => frame.slice(2))].join('\n');
+}
+
 function inspect(error: unknown): string {
   return error instanceof Error ? `${error.name}: ${error.message || codeOf(error)}` : format('%s', error);
 }

@@ -4,7 +4,7 @@ import { setTimeout } from 'node:timers/promises';
 import { Client, Pool, type ClientConfig, type PoolClient } from 'pg';
 import { select, type Adapter, type Orm, type TransactionOf } from './adapters.js';
 import { watchDrivers } from './drivers.js';
-import { codeOf, describe, translated } from './errors.js';
+import { codeOf, describe, translated, withStackTrace } from './errors.js';
 import { received, type Event } from './events.js';
 import { Handlers, logToConsole } from './handlers.js';
 import { leased } from './lease.js';
@@ -228,7 +228,7 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
     this.#log(`seq ${seq} of flow ${JSON.stringify(flowId)} failed`, error);
     await this.#transaction(guarded<PoolClient>(pool), async db => {
       await db.query("SET LOCAL lock_timeout = '5s'"); // Another worker may have taken the event by now.
-      const values = [this.subscription, flowId, seq, describe(error), source];
+      const values = [this.subscription, flowId, seq, withStackTrace(error), source];
       await db.query(`SELECT ${this.#inbox}.fail($1, $2, $3, $4, $5)`, values);
     });
   }

@@ -4,6 +4,7 @@ import asyncio
 import re
 import threading
 import time
+import traceback
 from abc import ABC, abstractmethod
 from collections.abc import AsyncIterator, Callable, Coroutine
 from contextlib import AbstractContextManager, asynccontextmanager, suppress
@@ -241,6 +242,9 @@ class BaseWorker(Handlers, ABC):
         [event] = events
         log.error("%s: seq %d of flow %r failed", self.subscription, event.seq, event.flow_id, exc_info=error)
         text = re.sub("[\0-\x1f\x7f-\x9f\ud800-\udfff]+", " ", f"{type(error).__name__}: {error}"[:1000])
+        # The innermost frame comes first, because the consumer keeps only the beginning.
+        for frame in reversed(traceback.extract_tb(error.__traceback__)):
+            text += f"\n  at {frame.name} ({frame.filename!r}, line {frame.lineno})"
         values = {"name": self.subscription, "flow_id": event.flow_id, "seq": event.seq, "source": event.source}
         async with self._transaction() as (_, driver, _):
             await query(driver, "SET LOCAL lock_timeout = '5s'")  # Another worker may have taken the event by now.

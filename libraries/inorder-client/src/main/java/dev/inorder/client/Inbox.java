@@ -24,7 +24,7 @@ final class Inbox {
       "SELECT pg_catalog.pg_try_advisory_xact_lock(pg_catalog.hashtextextended(?, 0))";
 
   /** As many as the consumer stores. */
-  private static final int ERROR_CHARACTERS = 1000;
+  private static final int ERROR_CHARACTERS = 2000;
 
   private final SchemaName schema;
   private final String subscription;
@@ -99,16 +99,12 @@ final class Inbox {
   }
 
   void fail(Connection connection, ReceivedEvent event, Throwable cause) throws SQLException {
-    var error = SqlErrors.describe(cause);
+    var error = SqlErrors.withStackTrace(cause);
     try (var statement = connection.prepareStatement(schema.in(FAIL))) {
       statement.setString(1, subscription);
       statement.setString(2, event.flowId());
       statement.setLong(3, event.seq());
-      statement.setString(
-          4,
-          error
-              .substring(0, Math.min(error.length(), ERROR_CHARACTERS))
-              .replaceAll("\\p{Cc}+", " "));
+      statement.setString(4, error.substring(0, Math.min(error.length(), ERROR_CHARACTERS)));
       statement.setString(5, event.source());
       statement.execute();
     } catch (SQLException e) {

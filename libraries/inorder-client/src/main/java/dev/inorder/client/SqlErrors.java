@@ -1,11 +1,15 @@
 package dev.inorder.client;
 
+import static java.util.stream.Collectors.joining;
+
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Reads database errors without a dependency on the driver. */
 final class SqlErrors {
+  private static final int FIRST_LINE = 1000;
+
   /** Causes can form a cycle. */
   private static final int CAUSES = 20;
 
@@ -49,6 +53,16 @@ final class SqlErrors {
     return text.contains(String.valueOf(root.getMessage())) || root.equals(error)
         ? text
         : text + "; caused by " + root;
+  }
+
+  /** One line that {@link #describe}s an error, and then where its root cause was thrown. */
+  static String withStackTrace(Throwable error) {
+    var line = describe(error).replaceAll("\\p{Cc}+", " ");
+    var root = causes(error).reduce(error, (outer, inner) -> inner);
+    return Stream.of(root.getStackTrace())
+        .takeWhile(frame -> !frame.getClassName().equals(WorkerLoop.class.getName()))
+        .map(frame -> "\n  at " + frame)
+        .collect(joining("", line.substring(0, Math.min(line.length(), FIRST_LINE)), ""));
   }
 
   private static boolean hasState(Throwable error, String prefix) {
