@@ -149,7 +149,7 @@ public final class ProducerService implements AutoCloseable {
     recovery = new RestoreDetector(new EpochStore(database), clock, telemetry::on);
     head = new FeedHead(engine.numbering(), telemetry::numberingFailed);
     readers = new ReaderStore(database, head);
-    var overview = new SqlOverview(database);
+    var overview = new SqlOverview(database, hasRelay);
     var readersOnly =
         new ReadersOnly(engine.flows(), overview, () -> readers.list(Optional.empty(), 0));
     var flows = hasRelay ? engine.flows() : readersOnly;

@@ -233,7 +233,7 @@ final class ProducerTelemetry {
               .show(
                   "inorder.outbox.oldest.seconds",
                   "Age of the oldest event not yet accepted",
-                  totals -> Gauges.secondsSince(clock, totals.oldestToSend()))
+                  totals -> Gauges.secondsWaiting(clock, totals.oldestToSend()))
               .show(
                   "inorder.flows.diverged",
                   "Flows whose applied events differ from the committed ones",
@@ -297,7 +297,7 @@ final class ProducerTelemetry {
           .show(
               "inorder.relay.silent.seconds",
               "Seconds since a relay last polled for events; 0 while relays are polling",
-              since -> Gauges.secondsSince(clock, since));
+              since -> Gauges.secondsWaiting(clock, since));
     }
   }
 }

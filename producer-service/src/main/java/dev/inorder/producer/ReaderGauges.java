@@ -90,12 +90,12 @@ final class ReaderGauges {
         name,
         "oldest.seconds",
         "Age of the oldest unread event",
-        status -> Gauges.secondsSince(clock, status.oldestUnread()));
+        status -> Gauges.secondsWaiting(clock, status.oldestUnread()));
     show(
         name,
         "silent.seconds",
         "Seconds since the reader last fetched",
-        status -> Gauges.secondsSince(clock, Optional.of(status.reader().progress().seenAt())));
+        status -> Gauges.secondsWaiting(clock, Optional.of(status.reader().progress().seenAt())));
     show(
         name,
         "stalled.flows",

@@ -118,6 +118,6 @@ public record ReaderRoutes(
   }
 
   private double secondsSince(Optional<Instant> time) {
-    return Math.max(0, Gauges.secondsSince(clock, time));
+    return Gauges.secondsWaiting(clock, time);
   }
 }

@@ -2,6 +2,7 @@ package dev.inorder.producer.feed;
 
 import dev.inorder.event.Signature;
 import dev.inorder.kit.database.StorageUnavailable;
+import dev.inorder.kit.service.SteadyClock.Elapsed;
 import dev.inorder.producer.feed.FeedStore.ReaderPosition;
 import dev.inorder.producer.model.Reader;
 import dev.inorder.producer.model.ReaderInstance;
@@ -53,7 +54,7 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
       // The producer may have been unreachable for the copies too.
       ReaderTable.holdCopies(tx, name, now);
     }
-    var silent = ReaderTable.copiesSilentSince(tx, name, now.minus(Reader.RETURN_PERIOD));
+    var silent = ReaderTable.silentCopies(tx, name, now, Reader.RETURN_PERIOD);
     var expired =
         all.stream().filter(copy -> silent.contains(copy.name()) && !isOf(copy, caller)).toList();
     expired.forEach(copy -> ReaderTable.delete(tx, copy.name(), EXPIRY, now));
@@ -127,6 +128,6 @@ record SqlReaderCopies(Transaction tx, String name, Instant now) {
   }
 
   private boolean isSilent(Reader reader) {
-    return reader.progress().seenAt().plus(TAKEOVER).isBefore(now);
+    return Elapsed.exceeds(TAKEOVER, reader.progress().seenAt(), now);
   }
 }

@@ -30,8 +30,8 @@ public final class SqlOverview implements Overview {
       SELECT
         coalesce((SELECT max(position) FROM outbox), 0),
         (SELECT committed_at FROM outbox ORDER BY position LIMIT 1),
-        (SELECT count(*) FROM (SELECT 1 FROM unsent LIMIT ?1) AS to_send),
-        (SELECT committed_at FROM unsent ORDER BY position LIMIT 1),
+        CASE WHEN ?2 = 1 THEN (SELECT count(*) FROM (SELECT 1 FROM unsent LIMIT ?1) AS to_send) END,
+        CASE WHEN ?2 = 1 THEN (SELECT committed_at FROM unsent ORDER BY position LIMIT 1) END,
         (SELECT count(*) FROM (SELECT 1 FROM stall WHERE event_id IS NULL LIMIT ?1) AS gap),
         (SELECT count(*) FROM (SELECT 1 FROM stall WHERE event_id IS NOT NULL LIMIT ?1) AS blocked),
         (SELECT count(*) FROM (SELECT 1 FROM diverged LIMIT ?1) AS diverging),
@@ -167,8 +167,11 @@ ORDER BY flow_id LIMIT ?3\
 
   private final FlowTypeTable types = new FlowTypeTable();
   private final Database database;
+  private final boolean hasRelay;
 
-  public SqlOverview(Database database) {
+  /** Without a relay every event stays unsent, and is not counted as that. */
+  public SqlOverview(Database database, boolean hasRelay) {
+    this.hasRelay = hasRelay;
     this.database = database;
   }
 
@@ -188,13 +191,13 @@ ORDER BY flow_id LIMIT ?3\
 
   @Override
   public Totals totals() {
-    return database.read(SqlOverview::totals);
+    return database.read(this::totals);
   }
 
-  private static Totals totals(Snapshot view) {
+  private Totals totals(Snapshot view) {
     var quarantined =
         view.map(COUNT_QUARANTINED, SqlOverview::reason, row -> row.integer(2), COUNTED_UP_TO);
-    return view.one(TOTALS, row -> totals(row, quarantined), COUNTED_UP_TO);
+    return view.one(TOTALS, row -> totals(row, quarantined), COUNTED_UP_TO, hasRelay ? 1 : 0);
   }
 
   private static Totals totals(Row row, Map<ReceiveWord, Long> quarantined) {

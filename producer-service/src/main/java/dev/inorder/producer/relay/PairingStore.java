@@ -1,6 +1,7 @@
 package dev.inorder.producer.relay;
 
 import dev.inorder.event.Word;
+import dev.inorder.kit.service.SteadyClock.Elapsed;
 import dev.inorder.producer.model.Reader;
 import dev.inorder.producer.relay.Pairing.Candidate;
 import dev.inorder.storage.Database;
@@ -44,7 +45,7 @@ public record PairingStore(Database database, InstantSource clock) {
   public boolean awaitsDisplaced() {
     return current()
         .displaced()
-        .anyMatch(old -> clock.instant().isBefore(old.seen().plus(Reader.RETURN_PERIOD)));
+        .anyMatch(old -> !Elapsed.exceeds(Reader.RETURN_PERIOD, old.seen(), clock.instant()));
   }
 
   /** Applies an offer, and returns the state after it. */

@@ -8,6 +8,7 @@ import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import dev.inorder.storage.service.AuditTable;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +53,7 @@ public final class ReaderTable {
   private static final String HOLD_COPIES =
       "UPDATE reader SET held_since = ? WHERE name BETWEEN ? AND ?";
   private static final String SILENT_COPIES =
-      "SELECT name FROM reader WHERE seen_at < ?1 AND held_since < ?1 AND name BETWEEN ?2 AND ?3";
+      "SELECT name FROM reader WHERE abs(seen_at - ?1) > ?4 AND abs(held_since - ?1) > ?4 AND name BETWEEN ?2 AND ?3";
 
   private static final String ASSIGN =
       "UPDATE reader SET instance = ?, instance_since = ?, url = ? WHERE name = ?";
@@ -105,9 +106,15 @@ public final class ReaderTable {
     tx.change(HOLD_COPIES, now.toEpochMilli(), name + "~", name + "~~");
   }
 
-  public static List<String> copiesSilentSince(Snapshot view, String name, Instant time) {
+  public static List<String> silentCopies(
+      Snapshot view, String name, Instant now, Duration silence) {
     return view.list(
-        SILENT_COPIES, row -> row.text(1), time.toEpochMilli(), name + "~", name + "~~");
+        SILENT_COPIES,
+        row -> row.text(1),
+        now.toEpochMilli(),
+        name + "~",
+        name + "~~",
+        silence.toMillis());
   }
 
   /** Stores a reader's progress under a second name too. */

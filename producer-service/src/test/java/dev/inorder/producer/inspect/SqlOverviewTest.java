@@ -223,7 +223,8 @@ class SqlOverviewTest {
   }
 
   private Seen look(Show show, String beginning, int limit) {
-    return new SqlOverview(database).look(new Selection(show, beginning, limit, Optional.empty()));
+    return new SqlOverview(database, true)
+        .look(new Selection(show, beginning, limit, Optional.empty()));
   }
 
   private static List<String> ids(Seen seen) {

@@ -86,7 +86,11 @@ public record Cut(long fromSeq, List<StoredStep> steps, Base base, boolean isFin
    * @param at when it was committed or applied
    */
   public record StoredStep(
-      long key, long position, long number, FlowId flow, long seq, Instant at, long bytes) {}
+      long key, long position, long number, FlowId flow, long seq, Instant at, long bytes) {
+    StoredStep withTime(Instant time) {
+      return new StoredStep(key, position, number, flow, seq, time, bytes);
+    }
+  }
 
   /**
    * What keeps an event from being deleted, or an erasure from being finished.

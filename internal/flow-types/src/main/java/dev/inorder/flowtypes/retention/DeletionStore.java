@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -49,6 +50,10 @@ public final class DeletionStore {
       ) AS step\
       """;
 
+  /** A built-in flow on SQLite is one row of up to three events. */
+  private static final int SMALLEST_READ = 3;
+
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
   private final FlowTypeTable types = new FlowTypeTable();
   private final Database database;
   private final Supplier<SqlLedger> ledgers;
@@ -69,14 +74,14 @@ public final class DeletionStore {
   private record Judged(Window window, Map<FlowId, Prefix> prefixes) {}
 
   /** Judges the next events that are older than a time, and deletes nothing. */
-  public Window look(ScanPosition from, Instant before, int limit) {
+  public Window look(ScanPosition from, Cutoff before, int limit) {
     var ledger = ledgers.get();
     return database.read(
         view -> judge(view, ledger, from, ledger.after(view, from, limit), before).window);
   }
 
   /** Deletes those of the next events that are older than a time, and that nothing holds. */
-  public Window delete(ScanPosition from, Instant before) {
+  public Window delete(ScanPosition from, Cutoff before) {
     var ledger = ledgers.get();
     if (!isBusy) {
       var seen =
@@ -177,9 +182,16 @@ public final class DeletionStore {
   }
 
   /** A list ends with the first window that has no old event, so one wrong time does not end it. */
-  private static Judged judge(
-      Snapshot view, SqlLedger ledger, ScanPosition from, List<StoredStep> steps, Instant before) {
-    var old = steps.stream().filter(step -> step.at().isBefore(before)).toList();
+  private Judged judge(
+      Snapshot view, SqlLedger ledger, ScanPosition from, List<StoredStep> stored, Cutoff before) {
+    stored.stream().filter(before::isInFuture).findFirst().ifPresent(this::warnOnce);
+    var steps =
+        before.corrected(
+            stored,
+            key ->
+                ledger.after(view, new ScanPosition(from.scan(), key), SMALLEST_READ).stream()
+                    .reduce((first, next) -> first.key() == next.key() ? next : first));
+    var old = steps.stream().filter(before::isOld).toList();
     if (old.isEmpty()) {
       var next =
           Optional.of(new ScanPosition(from.scan() + 1, 0))
@@ -194,7 +206,7 @@ public final class DeletionStore {
     for (var step : steps) {
       var prefix = prefixes.get(step.flow());
       boolean stays =
-          !step.at().isBefore(before)
+          !before.isOld(step)
               || newest.stream()
                   .anyMatch(each -> each.flow().equals(step.flow()) && each.seq() <= step.seq());
       if (prefix == null || stays || step.seq() >= prefix.keptFrom()) {
@@ -211,6 +223,17 @@ public final class DeletionStore {
         new Window(
             due, held, 0, Optional.of(new ScanPosition(from.scan(), steps.getLast().key())), top),
         prefixes);
+  }
+
+  private void warnOnce(StoredStep step) {
+    if (hasWarned.compareAndSet(false, true)) {
+      LogMembers.of(LOG.atWarn(), step.flow().value())
+          .log(
+              "seq {} of flow {} is dated {}, so a clock was ahead or is behind; retention keeps such events until a later one is due",
+              step.seq(),
+              step.flow(),
+              step.at());
+    }
   }
 
   /** Deletes those of the events that are the first of their flows, and returns their number. */

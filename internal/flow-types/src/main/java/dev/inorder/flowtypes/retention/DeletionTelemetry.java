@@ -64,8 +64,7 @@ public final class DeletionTelemetry implements EventDeleter.Listener {
   }
 
   private static double oldest(InstantSource clock, Stream<Optional<Instant>> times) {
-    return Math.max(
-        0,
-        Gauges.secondsSince(clock, times.flatMap(Optional::stream).min(Comparator.naturalOrder())));
+    return Gauges.secondsWaiting(
+        clock, times.flatMap(Optional::stream).min(Comparator.naturalOrder()));
   }
 }

@@ -159,7 +159,7 @@ public final class EventDeleter implements AutoCloseable {
         throttle = new Throttle(period, start);
       }
       var window =
-          deletions.delete(place.orElse(ScanPosition.START), clock.instant().minus(period));
+          deletions.delete(place.orElse(ScanPosition.START), new Cutoff(clock.instant(), period));
       listener.deleted(window.deleted());
       heldInRound =
           Stream.concat(heldInRound.stream(), window.held().keySet().stream().map(StoredStep::at))

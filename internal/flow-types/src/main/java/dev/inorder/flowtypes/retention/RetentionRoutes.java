@@ -15,7 +15,6 @@ import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.Route.Role;
 import dev.inorder.kit.http.Timestamp;
 import dev.inorder.types.internal.Durations;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -74,11 +73,13 @@ public record RetentionRoutes(EventDeleter deleting, InstantSource clock) {
         .put("erasing_flows", totals.erasingFlows());
     addPreview(
         body,
-        period.map(duration -> look(from, clock.instant().minus(duration))).orElse(List.of()));
+        period
+            .map(duration -> look(from, new Cutoff(clock.instant(), duration)))
+            .orElse(List.of()));
     return Response.json(200, body);
   }
 
-  private List<DeletionStore.Window> look(ScanPosition from, Instant before) {
+  private List<DeletionStore.Window> look(ScanPosition from, Cutoff before) {
     List<DeletionStore.Window> windows = new ArrayList<>();
     for (var place = Optional.of(from);
         place.isPresent() && windows.size() < READS_PER_REQUEST;

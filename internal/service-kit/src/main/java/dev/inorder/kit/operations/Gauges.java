@@ -1,6 +1,7 @@
 package dev.inorder.kit.operations;
 
 import dev.inorder.kit.service.Mutex;
+import dev.inorder.kit.service.SteadyClock.Elapsed;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -61,6 +62,18 @@ public final class Gauges<T> {
   public static double secondsSince(InstantSource clock, Optional<Instant> at) {
     return at.map(since -> Math.max(0, Duration.between(since, clock.instant()).toMillis()) / 1e3)
         .orElse(0.0);
+  }
+
+  /**
+   * How long something has waited. A time in the future counts too, or no alert would fire until
+   * then.
+   */
+  public static double secondsWaiting(InstantSource clock, Optional<Instant> since) {
+    var now = clock.instant();
+    return since
+        .filter(time -> Elapsed.isInFuture(time, now))
+        .map(time -> Duration.between(now, time).toMillis() / 1e3)
+        .orElseGet(() -> secondsSince(clock, since));
   }
 
   /** A failure is kept as long as a success is, and a reading that hangs has no second one. */

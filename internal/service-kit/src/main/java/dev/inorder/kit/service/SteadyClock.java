@@ -30,7 +30,15 @@ public final class SteadyClock implements InstantSource {
 
   /** Compares wall-clock times so that a backward step of the clock does not prolong a wait. */
   public static final class Elapsed {
+    /** Clocks of different machines may differ by this much. */
+    public static final Duration SKEW = Duration.ofMinutes(5);
+
     private Elapsed() {}
+
+    /** Whether a time was stored while a clock was ahead, or before one was set back. */
+    public static boolean isInFuture(Instant stored, Instant now) {
+      return stored.isAfter(now.plus(SKEW));
+    }
 
     /** Whether more than a duration has passed, or the clock was set back by more than that. */
     public static boolean exceeds(Duration duration, Instant since, Instant now) {
