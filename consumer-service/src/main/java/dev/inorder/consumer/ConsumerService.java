@@ -9,6 +9,7 @@ import dev.inorder.consumer.registry.SourceRegistry;
 import dev.inorder.consumer.registry.SourceRouting;
 import dev.inorder.consumer.source.SourceRoutes;
 import dev.inorder.consumer.subscription.AccountingRoutes;
+import dev.inorder.consumer.subscription.FailureRoutes;
 import dev.inorder.consumer.subscription.ReplicaHeartbeat;
 import dev.inorder.consumer.subscription.SubscriptionFile;
 import dev.inorder.consumer.subscription.SubscriptionRoutes;
@@ -192,6 +193,7 @@ public final class ConsumerService implements AutoCloseable {
             routing.routes(subscriptions),
             new SubscriptionRoutes(subscriptions).routes(),
             new AccountingRoutes(subscriptions).routes(),
+            new FailureRoutes(subscriptions).routes(),
             new TopicRoutes(subscriptions).routes(),
             routing.typeRoutes(),
             upstreams.routes(),

@@ -200,12 +200,12 @@ final class ConsumerTelemetry {
               .show(
                   "inorder.inbox.oldest.seconds",
                   "Age of the oldest event not yet applied",
-                  totals -> Gauges.secondsSince(clock, totals.oldestToApply()))
+                  totals -> Gauges.secondsWaiting(clock, totals.oldestToApply()))
               .show("inorder.flows.gap", "Flows waiting for a missing event", InboxTotals::gapFlows)
               .show(
                   "inorder.gap.oldest.seconds",
                   "Age of the oldest gap",
-                  totals -> Gauges.secondsSince(clock, totals.oldestGap()));
+                  totals -> Gauges.secondsWaiting(clock, totals.oldestGap()));
       for (var reason : BlockReason.withDamage()) {
         gauges.show(
             "inorder.flows.blocked",

@@ -3,9 +3,9 @@ package dev.inorder.consumer;
 import static java.util.stream.Collectors.toSet;
 
 import dev.inorder.consumer.subscription.Subscriptions;
+import dev.inorder.consumer.subscription.definition.Backlog;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Subscription;
-import dev.inorder.consumer.subscription.queue.Backlog;
 import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunners.SubscriptionEvent;
 import dev.inorder.consumer.subscription.topic.TopicStatus;
@@ -129,7 +129,7 @@ final class SubscriptionTelemetry {
             "inorder.subscription.oldest.seconds",
             "Time since the oldest unhandled event was applied",
             tags,
-            now -> Gauges.secondsSince(clock, now.backlog.oldest()))
+            now -> Gauges.secondsWaiting(clock, now.backlog.oldest()))
         .show(
             "inorder.subscription.failing.flows",
             "Flows whose next event has failed",

@@ -83,6 +83,7 @@ final class CompletionCommand implements Callable<Integer> {
           List.of(
               "list",
               "show",
+              "errors",
               "pause",
               "resume",
               "retry",

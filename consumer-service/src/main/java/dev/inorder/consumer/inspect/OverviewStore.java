@@ -10,6 +10,7 @@ import dev.inorder.flowtypes.StoredTime;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -65,11 +66,13 @@ public record OverviewStore(Database database) {
    */
   public record Warnings(long rollbacks, long doubtfulFlows) {}
 
+  /** Those that are dated much later are left out, because they would never end. */
   public Warnings warningsSince(Instant time) {
+    var last = time.plus(Duration.ofDays(3));
     return database.read(view ->
         new Warnings(
-            RestoredTypeTable.countRollbacksSince(view, time),
-            DoubtfulDuplicateTable.countSince(view, time)));
+            RestoredTypeTable.countRollbacks(view, time, last),
+            DoubtfulDuplicateTable.count(view, time, last)));
   }
 
   private static InboxTotals totals(Row row, Map<Word, Long> blocked) {

@@ -4,6 +4,7 @@ import static java.util.Comparator.comparing;
 
 import dev.inorder.consumer.model.ChangePage.UnhandledEvent;
 import dev.inorder.consumer.model.ChangePage.UnhandledEvent.Cause;
+import dev.inorder.consumer.subscription.definition.Backlog.Failure;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.consumer.subscription.queue.SqlQueuedEvents;
@@ -31,12 +32,12 @@ public record SqlUnhandled(Database database, InstantSource clock) {
       """
       SELECT flow_id, seq, (SELECT at FROM effect WHERE position = first.position), error FROM (
         SELECT flow_id, seq, position, error FROM subscription_event AS own
-        WHERE subscription = ?1 AND %s AND %s ORDER BY position LIMIT ?2
+        WHERE subscription = ?1 AND %s AND %s ORDER BY position LIMIT (SELECT ?2)
       ) AS first\
       """;
 
   private static final String FAILED =
-      FIRST_EVENTS.formatted("retry_at >= 0", SqlQueuedEvents.IS_FIRST);
+      FIRST_EVENTS.formatted("retry_at IS NOT NULL", SqlQueuedEvents.IS_FIRST);
   private static final String READY = FIRST_EVENTS.formatted("ready = 1", SqlQueuedEvents.IS_FIRST);
 
   /** The workers' bound skips the handled rows that an old snapshot keeps. */
@@ -99,7 +100,9 @@ public record SqlUnhandled(Database database, InstantSource clock) {
                 subscription.name(),
                 cause,
                 row.time(3).orElse(Instant.EPOCH),
-                (condition.isPresent() ? condition : row.optionalText(4).map(secrets::hide))
+                (condition.isPresent()
+                        ? condition
+                        : row.optionalText(4).map(secrets::hide).map(Failure::summary))
                     .map(SqlUnhandled::shorten));
     return view.list(sql, reader, subscription.id(), UnhandledFeed.LIMIT).stream();
   }

@@ -22,6 +22,11 @@ public final class UnhandledFeed {
   /** A list is reused for this many times as long as reading it took. */
   private static final int REUSE_FACTOR = 10;
 
+  /**
+   * It is reused for at least this long per flow, so that a full list does not keep a node busy.
+   */
+  private static final Duration REUSE_PER_FLOW = Duration.ofMillis(10);
+
   private final Supplier<List<UnhandledEvent>> reading;
   private volatile Cached cached = new Cached(Optional.empty(), System.nanoTime());
 
@@ -68,17 +73,18 @@ public final class UnhandledFeed {
     if (start - cached.until >= 0) {
       try {
         var listed = Listed.of(reading.get());
-        cached = new Cached(Optional.of(listed), reuseUntil(start));
+        cached = new Cached(Optional.of(listed), reuseUntil(start, listed.flows.size()));
       } catch (RuntimeException e) {
         // The subscriptions' runners read the same rows and log the failure. Progress goes on.
-        cached = new Cached(Optional.empty(), reuseUntil(start));
+        cached = new Cached(Optional.empty(), reuseUntil(start, 0));
       }
     }
     return cached.listed;
   }
 
-  private static long reuseUntil(long start) {
+  private static long reuseUntil(long start, int flows) {
     long now = System.nanoTime();
-    return now + Math.max(SHORTEST_REUSE.toNanos(), (now - start) * REUSE_FACTOR);
+    long shortest = Math.max(SHORTEST_REUSE.toNanos(), flows * REUSE_PER_FLOW.toNanos());
+    return now + Math.max(shortest, (now - start) * REUSE_FACTOR);
   }
 }

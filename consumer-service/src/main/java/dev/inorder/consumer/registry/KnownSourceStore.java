@@ -2,8 +2,8 @@ package dev.inorder.consumer.registry;
 
 import dev.inorder.consumer.store.KindChangeTable;
 import dev.inorder.consumer.store.RestoredTypeTable;
+import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
-import dev.inorder.consumer.subscription.queue.Miss;
 import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.storage.Database;
 import java.util.Map;

@@ -184,7 +184,7 @@ public record SqlInboxLedger(
               .map(cut -> List.of(cut.base().flowId().value(), cut.base().seq()))
               .toList());
     }
-    BaseTable.put(tx, cuts);
+    BaseTable.put(tx, cuts, clock.instant());
     tx.changeEach(DELETE_EVENTS, ranges);
     erased.forEach(base -> tx.change(KEEP_POSITION, last, base.flowId().value()));
     SqlCuts.deleteArchived(tx, cuts, SEQ_IN_PACKED_STEP);

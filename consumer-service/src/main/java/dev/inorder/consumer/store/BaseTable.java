@@ -5,6 +5,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
 import dev.inorder.event.Standing;
 import dev.inorder.flowtypes.retention.Cut;
+import dev.inorder.kit.service.SteadyClock.Elapsed;
 import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
@@ -32,11 +33,12 @@ public final class BaseTable {
   /**
    * The latest commit time up to a seq. An event that waited for its flow's lock can be older than
    * its predecessor. The time of applying is an upper bound for an event that came without its
-   * commit time, as a base does.
+   * commit time, as a base does. A time in the future would hide reused seqs until then, so it is
+   * limited.
    */
   private static final String COMMITTED_AT =
       """
-      (SELECT max(at) FROM (
+      (SELECT CASE WHEN max(at) > %2$s THEN %2$s ELSE max(at) END FROM (
         SELECT coalesce(
           (SELECT committed_at FROM inbox WHERE flow_id = projection.flow_id AND seq = %1$s),
           (SELECT committed_at FROM typed_archive WHERE flow_id = projection.flow_id AND seq = %1$s),
@@ -65,14 +67,14 @@ public final class BaseTable {
           UPDATE projection SET base_seq = ?2, base_position = ?3, base_state = ?4, base_history = ?5, base_committed_at = %s
           WHERE flow_id = ?1 AND coalesce(base_seq, 0) < ?2\
           """
-              .formatted(COMMITTED_AT.formatted("?2")),
+              .formatted(COMMITTED_AT.formatted("?2", "?6")),
           """
           UPDATE projection SET (base_seq, base_position, base_state, base_history, base_committed_at) = (
             SELECT (?2::bigint[])[place], (?3::bigint[])[place], (?4::text[])[place], (?5::text[])[place], %s
             FROM array_position(?1::text[], flow_id) AS place)
           WHERE flow_id = ANY (?1::text[]) AND coalesce(base_seq, 0) < (?2::bigint[])[array_position(?1::text[], flow_id)]\
           """
-              .formatted(COMMITTED_AT.formatted("(?2::bigint[])[place]")));
+              .formatted(COMMITTED_AT.formatted("(?2::bigint[])[place]", "(?6::bigint[])[1]")));
 
   private BaseTable() {}
 
@@ -107,7 +109,7 @@ public final class BaseTable {
   }
 
   /** Moves the bases. Their events must still be stored. */
-  public static void put(Transaction tx, List<Cut> cuts) {
+  public static void put(Transaction tx, List<Cut> cuts, Instant now) {
     tx.changeEach(
         PUT,
         cuts.stream()
@@ -117,7 +119,8 @@ public final class BaseTable {
                     cut.base().seq(),
                     cut.last().position(),
                     cut.base().standing().state(),
-                    cut.storedHistory()))
+                    cut.storedHistory(),
+                    now.plus(Elapsed.SKEW).toEpochMilli()))
             .toList());
   }
 

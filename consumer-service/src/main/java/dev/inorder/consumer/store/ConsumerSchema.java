@@ -34,7 +34,8 @@ public final class ConsumerSchema {
               "sqlite/018-oldest-release.sql",
               "sqlite/019-replayed-history.sql",
               "sqlite/020-replay-control.sql",
-              "sqlite/021-topics.sql"));
+              "sqlite/021-topics.sql",
+              "sqlite/022-many-failures.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -64,7 +65,8 @@ public final class ConsumerSchema {
               "postgres/021-batch-guard.sql",
               "postgres/022-replayed-history.sql",
               "postgres/023-replay-control.sql",
-              "postgres/024-topics.sql"),
+              "postgres/024-topics.sql",
+              "postgres/025-many-failures.sql"),
           List.of(
               "position_raise",
               "position_refresh",

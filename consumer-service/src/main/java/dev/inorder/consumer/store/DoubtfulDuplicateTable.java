@@ -26,7 +26,7 @@ public final class DoubtfulDuplicateTable {
   private static final String PUT =
       "INSERT INTO doubtful_duplicate (flow_id, seq, at) VALUES (?, ?, ?) ON CONFLICT (flow_id) DO UPDATE SET seq = excluded.seq, at = excluded.at";
   private static final String COUNT =
-      "SELECT count(*) FROM (SELECT 1 FROM doubtful_duplicate WHERE at > ? LIMIT ?) AS recent";
+      "SELECT count(*) FROM (SELECT 1 FROM doubtful_duplicate WHERE at > ? AND at <= ? LIMIT ?) AS recent";
 
   private DoubtfulDuplicateTable() {}
 
@@ -61,7 +61,12 @@ public final class DoubtfulDuplicateTable {
     });
   }
 
-  public static long countSince(Snapshot view, Instant time) {
-    return view.one(COUNT, row -> row.integer(1), time.toEpochMilli(), InboxTotals.COUNTED_UP_TO);
+  public static long count(Snapshot view, Instant after, Instant last) {
+    return view.one(
+        COUNT,
+        row -> row.integer(1),
+        after.toEpochMilli(),
+        last.toEpochMilli(),
+        InboxTotals.COUNTED_UP_TO);
   }
 }

@@ -1,5 +1,6 @@
 package dev.inorder.consumer.store;
 
+import dev.inorder.kit.service.SteadyClock.Elapsed;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Snapshot;
@@ -133,11 +134,12 @@ public record LostSubscriptionStore(Database first, Database source, Instant now
   private boolean isLost(Snapshot view, Loss queue) {
     return !view.exists(IS_DELETED, queue.id)
         && (queue.existedAt > 0
-            || RestoredTypeTable.subscriptionLostAfter(view, queue.id, now).isPresent());
+            || RestoredTypeTable.subscriptionLostAfter(view, queue.id, now, now).isPresent());
   }
 
-  private static Optional<Long> returnedAs(Snapshot first, Loss loss) {
-    return first.find(RETURNED, row -> row.integer(1), loss.name, loss.existedAt);
+  private Optional<Long> returnedAs(Snapshot first, Loss loss) {
+    long since = Elapsed.isInFuture(Instant.ofEpochMilli(loss.existedAt), now) ? 0 : loss.existedAt;
+    return first.find(RETURNED, row -> row.integer(1), loss.name, since);
   }
 
   private static Optional<Long> position(Snapshot source, Loss loss) {

@@ -78,6 +78,12 @@ public final class OperatorActionTable {
         now.toEpochMilli(),
         by.actor(),
         by.reason());
+    audit(tx, act, now);
+  }
+
+  /** Adds only the audit entry. */
+  public static void audit(Transaction tx, OnSubscription act, Instant now) {
+    var by = act.by();
     var event = act.step().map(step -> ", seq " + step.seq() + " of flow " + step.flow());
     var subject = "subscription " + act.name() + event.orElse("");
     AuditTable.add(tx, now, new Entry(act.what().word(), subject, by.actor(), by.reason()));

@@ -41,11 +41,15 @@ public final class RestoredTypeTable {
   private static final String HAS_RUN_SINCE_UPGRADE =
       "SELECT 1 FROM subscription_feed WHERE incarnation = ?1 AND coalesce(upgraded_in, '') <> ?1";
   private static final String COVERS = IS_KNOWN + " AND at > 0 AND position <= ?";
+
+  /**
+   * A restore that is dated in the future was noticed while a clock was ahead, and may be recent.
+   */
   private static final String FIRST_POSITION =
       """
-      SELECT position FROM restored_type WHERE type = '@built-in' AND at BETWEEN ?2 AND ?3
+      SELECT position FROM restored_type WHERE type = '@built-in' AND (at BETWEEN ?2 AND ?3 OR at > ?4)
       UNION ALL SELECT position FROM lost_subscription
-      WHERE noticed_at BETWEEN ?2 AND ?3 OR (returned_as = ?1 AND returned_at BETWEEN ?2 AND ?3)
+      WHERE noticed_at BETWEEN ?2 AND ?3 OR noticed_at > ?4 OR (returned_as = ?1 AND returned_at BETWEEN ?2 AND ?3)
       ORDER BY position LIMIT 1\
       """;
 
@@ -56,8 +60,8 @@ public final class RestoredTypeTable {
 
   private static final String ROLLBACKS =
       """
-      SELECT count(*) + (SELECT count(*) FROM lost_subscription WHERE noticed_at > ?2)
-      FROM restored_type WHERE type = '@built-in' AND incarnation LIKE ?1 AND at > ?2\
+      SELECT count(*) + (SELECT count(*) FROM lost_subscription WHERE noticed_at > ?2 AND noticed_at <= ?3)
+      FROM restored_type WHERE type = '@built-in' AND incarnation LIKE ?1 AND at > ?2 AND at <= ?3\
       """;
 
   private RestoredTypeTable() {}
@@ -101,8 +105,13 @@ public final class RestoredTypeTable {
     return view.exists(COVERS, incarnation, EffectTable.positionAt(view, millis));
   }
 
-  public static long countRollbacksSince(Snapshot view, Instant time) {
-    return view.one(ROLLBACKS, row -> row.integer(1), "%" + ROLLBACK + "%", time.toEpochMilli());
+  public static long countRollbacks(Snapshot view, Instant after, Instant last) {
+    return view.one(
+        ROLLBACKS,
+        row -> row.integer(1),
+        "%" + ROLLBACK + "%",
+        after.toEpochMilli(),
+        last.toEpochMilli());
   }
 
   /** Whether the database was restored from a backup that had a flow type. */
@@ -111,8 +120,14 @@ public final class RestoredTypeTable {
   }
 
   /** The last effect position of the earliest backup that may have lacked a subscription. */
-  public static Optional<Long> subscriptionLostAfter(Snapshot view, long id, Instant createdAt) {
-    return firstPosition(view, id, createdAt, createdAt.plus(SUSPICION).toEpochMilli());
+  public static Optional<Long> subscriptionLostAfter(
+      Snapshot view, long id, Instant createdAt, Instant now) {
+    return firstPosition(
+        view,
+        id,
+        createdAt,
+        createdAt.plus(SUSPICION).toEpochMilli(),
+        now.plus(SUSPICION).toEpochMilli());
   }
 
   /**
@@ -121,7 +136,7 @@ public final class RestoredTypeTable {
    * @param settledAt the time of its latest acknowledged miss, or else of its creation
    */
   public static Optional<Long> kindLostAfter(Snapshot view, long id, Instant settledAt) {
-    return firstPosition(view, id, settledAt, Long.MAX_VALUE);
+    return firstPosition(view, id, settledAt, Long.MAX_VALUE, Long.MAX_VALUE);
   }
 
   /**
@@ -146,12 +161,14 @@ public final class RestoredTypeTable {
     return tx.change(ADD.in(tx), key, position) > 0;
   }
 
-  private static Optional<Long> firstPosition(Snapshot view, long id, Instant since, long latest) {
+  private static Optional<Long> firstPosition(
+      Snapshot view, long id, Instant since, long latest, long future) {
     return view.find(
         FIRST_POSITION,
         row -> row.integer(1),
         id,
         Math.max(1, since.minus(SUSPICION).toEpochMilli()),
-        latest);
+        latest,
+        future);
   }
 }

@@ -1,8 +1,8 @@
 package dev.inorder.consumer.subscription;
 
+import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.AccountingStore;
-import dev.inorder.consumer.subscription.queue.Miss;
 import dev.inorder.consumer.subscription.queue.Replay;
 import dev.inorder.consumer.subscription.queue.Replay.Withdrawn;
 import dev.inorder.event.Intervention;

@@ -2,7 +2,6 @@ package dev.inorder.consumer.subscription;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.consumer.api.ConsumerJson;
-import dev.inorder.consumer.source.SourceRoutes;
 import dev.inorder.consumer.subscription.definition.DefinitionReader;
 import dev.inorder.consumer.subscription.definition.KindPatterns;
 import dev.inorder.consumer.subscription.definition.Subscription;
@@ -12,7 +11,6 @@ import dev.inorder.event.Fault;
 import dev.inorder.event.Fields;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Intervention;
-import dev.inorder.event.SourceId;
 import dev.inorder.flowtypes.HttpInterventions;
 import dev.inorder.flowtypes.JsonRequests;
 import dev.inorder.kit.http.Problem;
@@ -34,14 +32,9 @@ public record AccountingRoutes(Subscriptions subscriptions) {
   public List<Route> routes() {
     return List.of(
         Route.get(Role.READ, "/missed", ignored -> list()),
-        action("replay", this::replay),
-        action("cancel", this::cancel),
-        action("acknowledge", this::acknowledge));
-  }
-
-  private static Route action(String name, Route.Endpoint endpoint) {
-    return Route.post(Role.OPERATE, "/subscriptions/{name}/" + name, endpoint)
-        .with(SourceRoutes.SOURCE, endpoint);
+        SubscriptionRoutes.action("replay", this::replay),
+        SubscriptionRoutes.action("cancel", this::cancel),
+        SubscriptionRoutes.action("acknowledge", this::acknowledge));
   }
 
   private Response list() {
@@ -227,37 +220,12 @@ public record AccountingRoutes(Subscriptions subscriptions) {
   }
 
   private Accounting accounting(Request request) {
-    var subscription = new SubscriptionRoutes(subscriptions).named(request);
-    var sources = subscriptions.sources();
-    var queues = sources.discoverQueues();
-    var key = Optional.ofNullable(request.query().get(SourceRoutes.SOURCE));
-    sources
-        .unusable()
-        .forEach((source, cause) -> {
-          if (key.orElse(source).equals(source)) {
-            throw SourceRoutes.unusable(source, cause);
-          }
-        });
-    var chosen =
-        queues.stream()
-            .filter(queue ->
-                key.isEmpty()
-                    || sources
-                        .attempt(
-                            queue,
-                            each ->
-                                each.label().equals(key)
-                                    || each.source().map(SourceId::value).equals(key))
-                        .orElse(false))
-            .toList();
-    if (chosen.isEmpty()) {
-      throw Request.invalid(
-          SourceRoutes.SOURCE, "must be the name or ID of a source that GET /sources lists");
-    }
+    var routes = new SubscriptionRoutes(subscriptions);
+    var subscription = routes.named(request);
     return new Accounting(
         subscriptions,
         subscription,
-        chosen.stream().map(queue -> queue.accounting(subscription)).toList());
+        routes.sources(request).stream().map(queue -> queue.accounting(subscription)).toList());
   }
 
   private static ObjectNode result(String result, Subscription subscription, Intervention request) {

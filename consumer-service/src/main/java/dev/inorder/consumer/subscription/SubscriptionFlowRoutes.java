@@ -1,10 +1,10 @@
 package dev.inorder.consumer.subscription;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.inorder.consumer.model.OperatorAction.What;
+import dev.inorder.consumer.subscription.definition.EventStates.State;
 import dev.inorder.consumer.subscription.definition.Subscription;
-import dev.inorder.consumer.subscription.queue.Backlog.Failure;
 import dev.inorder.consumer.subscription.queue.QueueStore;
-import dev.inorder.consumer.subscription.queue.QueueStore.Action;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Intervention;
 import dev.inorder.flowtypes.HttpInterventions;
@@ -20,11 +20,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 
 /** Lists, retries and skips a subscription's failing flows in one source, and lists the skips. */
 public record SubscriptionFlowRoutes(Subscriptions subscriptions, QueueStore queue) {
   private static final int SKIPS_OF_A_FLOW = 100;
+
+  private record Action(FlowId flow, Optional<Long> seq, Intervention request) {}
 
   public List<Route> routes() {
     var flow = "/subscriptions/{name}/flows/{flow_id}";
@@ -39,8 +40,8 @@ public record SubscriptionFlowRoutes(Subscriptions subscriptions, QueueStore que
             "/subscriptions/{name}/skipped",
             Set.of(Paging.LIMIT, Paging.CURSOR),
             this::skipped),
-        Route.post(Role.OPERATE, flow + "/retry", request -> act(request, queue::retry, "retried")),
-        Route.post(Role.OPERATE, flow + "/skip", request -> act(request, queue::skip, "skipped")));
+        Route.post(Role.OPERATE, flow + "/retry", request -> act(request, What.RETRY, "retried")),
+        Route.post(Role.OPERATE, flow + "/skip", request -> act(request, What.SKIP, "skipped")));
   }
 
   /** How far each subscription is with a flow. Those that never had an event of it are left out. */
@@ -59,7 +60,8 @@ public record SubscriptionFlowRoutes(Subscriptions subscriptions, QueueStore que
         items.add(json);
       } else if (progress.handledSeq() > 0
           || progress.backlog().lag() > 0
-          || progress.backlog().missed() > 0) {
+          || progress.backlog().missed() > 0
+          || progress.states().stream().anyMatch(each -> each.state() == State.ACKNOWLEDGED)) {
         items.add(SubscriptionJson.ofFlow(subscription, progress));
       }
     }
@@ -68,7 +70,7 @@ public record SubscriptionFlowRoutes(Subscriptions subscriptions, QueueStore que
 
   private Response failing(Request request) {
     var paging = Paging.of("failing", request.query());
-    var found = queue.failing(named(request), paging.after(FlowId::parse), paging.toRead());
+    var found = queue.failures(named(request)).list(paging.after(FlowId::parse), paging.toRead());
     return paging.answer(found, SubscriptionJson::failure, failure -> failure.flow().value());
   }
 
@@ -78,12 +80,12 @@ public record SubscriptionFlowRoutes(Subscriptions subscriptions, QueueStore que
     return paging.answer(found, SubscriptionJson::skip, skip -> Long.toString(skip.position()));
   }
 
-  private Response act(
-      Request request, BiFunction<Subscription, Action, Optional<Failure>> run, String done) {
+  private Response act(Request request, What what, String done) {
     var action = action(request);
     var subscription = named(request);
     return subscriptions
-        .announce(run.apply(subscription, action))
+        .announce(
+            queue.failures(subscription).actOnFlow(what, action.flow, action.seq, action.request))
         .map(failure ->
             Response.json(
                 200,

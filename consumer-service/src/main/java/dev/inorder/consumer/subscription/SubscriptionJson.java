@@ -3,13 +3,14 @@ package dev.inorder.consumer.subscription;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.consumer.api.ConsumerJson;
 import dev.inorder.consumer.subscription.activity.Activity;
+import dev.inorder.consumer.subscription.definition.Backlog;
+import dev.inorder.consumer.subscription.definition.Backlog.Failure;
 import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.definition.Skip;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.Subscription.Condition;
-import dev.inorder.consumer.subscription.queue.Backlog;
-import dev.inorder.consumer.subscription.queue.Backlog.Failure;
-import dev.inorder.consumer.subscription.queue.Miss;
+import dev.inorder.consumer.subscription.failure.ErrorGroup;
 import dev.inorder.kit.http.Timestamp;
 import java.math.BigDecimal;
 
@@ -19,7 +20,10 @@ final class SubscriptionJson {
 
   static ObjectNode subscription(Subscription subscription, Backlog backlog) {
     var definition = subscription.definition();
-    var body = status(subscription, backlog).put("failing_flows", backlog.failingFlows());
+    var body =
+        status(subscription, backlog)
+            .put("failing_flows", backlog.failingFlows())
+            .put("arrived", backlog.arrived());
     definition.kinds().forEach(body.putArray("kinds")::add);
     body.set("from", definition.fromJson());
     definition.webhook().ifPresent(webhook -> body.set("webhook", webhook(webhook)));
@@ -46,7 +50,16 @@ final class SubscriptionJson {
   }
 
   static ObjectNode ofFlow(Subscription subscription, Backlog.OfFlow flow) {
-    return status(subscription, flow.backlog()).put("handled_seq", flow.handledSeq());
+    var body = status(subscription, flow.backlog()).put("handled_seq", flow.handledSeq());
+    var states = body.putArray("states");
+    for (var each : flow.states()) {
+      states
+          .addObject()
+          .put("first_seq", each.firstSeq())
+          .put("last_seq", each.lastSeq())
+          .put("state", each.state().word());
+    }
+    return body;
   }
 
   static ObjectNode failure(Failure failure) {
@@ -56,8 +69,22 @@ final class SubscriptionJson {
         .put("seq", failure.seq())
         .put("attempts", failure.attempts())
         .put("error", failure.error())
+        .put("summary", failure.summary())
+        .put("first_at", Timestamp.of(failure.firstAt()))
         .put("at", Timestamp.of(failure.at()))
         .put("retry_at", Timestamp.of(failure.retryAt()));
+  }
+
+  static ObjectNode errorGroup(ErrorGroup group) {
+    var body =
+        ConsumerJson.object()
+            .put("group", group.id())
+            .put("pattern", group.pattern())
+            .put("flows", group.flows())
+            .put("first_at", Timestamp.of(group.firstAt()))
+            .put("last_at", Timestamp.of(group.lastAt()));
+    group.latest().forEach(each -> body.withArray("latest").add(failure(each)));
+    return body;
   }
 
   static ObjectNode skip(Skip skip) {

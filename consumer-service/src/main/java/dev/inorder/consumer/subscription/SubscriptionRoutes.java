@@ -2,14 +2,17 @@ package dev.inorder.consumer.subscription;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.consumer.api.ConsumerJson;
+import dev.inorder.consumer.source.SourceRoutes;
 import dev.inorder.consumer.subscription.activity.Activity;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Definition.InvalidSubscription;
 import dev.inorder.consumer.subscription.definition.DefinitionReader;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
+import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.event.Limits;
 import dev.inorder.event.Signature;
+import dev.inorder.event.SourceId;
 import dev.inorder.flowtypes.JsonRequests;
 import dev.inorder.kit.http.Problem;
 import dev.inorder.kit.http.Problem.ProblemCode;
@@ -49,6 +52,43 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
         .find(name)
         .orElseThrow(() ->
             new Refused(ProblemCode.NOT_FOUND.problem("subscription " + name + " does not exist")));
+  }
+
+  /** The route of an action on all sources, or on the one in {@code source}. */
+  static Route action(String name, Route.Endpoint endpoint) {
+    return Route.post(Role.OPERATE, "/subscriptions/{name}/" + name, endpoint)
+        .with(SourceRoutes.SOURCE, endpoint);
+  }
+
+  /** The source that the query names, or all of them. None may be unusable. */
+  List<QueueStore> sources(Request request) {
+    var sources = subscriptions.sources();
+    var queues = sources.discoverQueues();
+    var key = Optional.ofNullable(request.query().get(SourceRoutes.SOURCE));
+    sources
+        .unusable()
+        .forEach((source, cause) -> {
+          if (key.orElse(source).equals(source)) {
+            throw SourceRoutes.unusable(source, cause);
+          }
+        });
+    var chosen =
+        queues.stream()
+            .filter(queue ->
+                key.isEmpty()
+                    || sources
+                        .attempt(
+                            queue,
+                            each ->
+                                each.label().equals(key)
+                                    || each.source().map(SourceId::value).equals(key))
+                        .orElse(false))
+            .toList();
+    if (chosen.isEmpty()) {
+      throw Request.invalid(
+          SourceRoutes.SOURCE, "must be the name or ID of a source that GET /sources lists");
+    }
+    return chosen;
   }
 
   private Response list() {

@@ -3,6 +3,7 @@ package dev.inorder.consumer.subscription;
 import static java.util.stream.Collectors.toMap;
 
 import dev.inorder.consumer.subscription.activity.Activity;
+import dev.inorder.consumer.subscription.definition.Backlog;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Definition.InvalidSubscription;
 import dev.inorder.consumer.subscription.definition.Handover;
@@ -12,7 +13,6 @@ import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore.Result;
 import dev.inorder.consumer.subscription.definition.WebhookHosts;
 import dev.inorder.consumer.subscription.definition.WorkerRoleStore;
-import dev.inorder.consumer.subscription.queue.Backlog;
 import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunners.Sources;
 import dev.inorder.consumer.subscription.topic.Topics;

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.Servers;
 import dev.inorder.launcher.network.NetworkText;
+import dev.inorder.launcher.subscription.SubscriptionText;
 import dev.inorder.launcher.terminal.Output;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,10 @@ record SourceOverview(
     lines.add(
         "flows: %,d blocked, %,d with a gap"
             .formatted(json.at("/flows/blocked").asLong(), json.at("/flows/gap").asLong()));
+    servers
+        .consumer()
+        .findIfSupported(new Query("/subscriptions"))
+        .ifPresent(all -> lines.addAll(SubscriptionText.needingAttention(all.path("items"))));
     servers
         .upstream(source)
         .ifPresent(upstream -> {

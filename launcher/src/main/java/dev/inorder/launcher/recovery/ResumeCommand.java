@@ -11,6 +11,7 @@ import dev.inorder.launcher.client.SourceOption.Source;
 import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
 import dev.inorder.launcher.terminal.ExactJson;
+import dev.inorder.launcher.terminal.Hint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -82,12 +83,7 @@ public @Command(
         isAsItIs ? List.of() : holders(epoch.path("source").asText());
     if (isDryRun) {
       var stop = show(new ResumePlan(servers.producer(), holders), shown);
-      output.print(
-          shown.put("needs_decision", stop.isPresent()),
-          () ->
-              List.of(
-                  "Dry run: nothing was changed."
-                      + stop.map(" The producer would not resume: "::concat).orElse("")));
+      output.print(shown.put("needs_decision", stop.isPresent()), () -> preview(holders, stop));
       return ExitCode.DONE.code();
     }
     var replays = recover(holders, shown);
@@ -209,6 +205,47 @@ public @Command(
     }
   }
 
+  private List<String> preview(List<InboxReplay.Holder> holders, Optional<String> stop) {
+    List<String> lines = new ArrayList<>();
+    if (holders.isEmpty()) {
+      lines.add(
+          isAsItIs
+              ? "No event would be recovered."
+              : "There is nothing to recover: no reader is ahead of the producer.");
+    }
+    lines.add(
+        "Dry run: nothing was changed. "
+            + stop.map("The producer would not resume: "::concat)
+                .orElse("Without --dry-run, the producer resumes and accepts new events again."));
+    lines.addAll(pausedSubscriptions());
+    return lines;
+  }
+
+  /**
+   * A restore of a node pauses its webhook and Kafka subscriptions, which this command leaves
+   * alone.
+   */
+  private List<String> pausedSubscriptions() {
+    try {
+      return servers.nodeFile().isEmpty()
+          ? List.of()
+          : servers
+              .consumer()
+              .get(new Query("/subscriptions"))
+              .path("items")
+              .valueStream()
+              .filter(each -> each.path("state").asText().equals("paused"))
+              .map(each ->
+                  Hint.of(
+                          "Subscription %1$s stays paused (%2$s) until you run ./inorder subscriptions resume %1$s.")
+                      .formatted(each.path("name").asText(), each.path("reason").asText()))
+              .toList();
+    } catch (CommandFailed e) {
+      return List.of(
+          "Could not check whether the restore has paused subscriptions: " + e.getMessage());
+    }
+  }
+
   private List<String> lines(List<InboxReplay> replays, JsonNode next) {
     List<String> lines = new ArrayList<>();
     replays.forEach(each ->
@@ -229,6 +266,7 @@ public @Command(
           "This service also reads feeds. If its inbox was restored too, its handlers run again, and append their"
               + " replies twice unless they give them fixed event IDs; see docs/operate/backup.md#restoring-a-service-in-a-saga.");
     }
+    lines.addAll(pausedSubscriptions());
     lines.add("The producer resumed in epoch %d.".formatted(next.path("epoch").asLong()));
     return lines;
   }

@@ -35,6 +35,10 @@ record SubscriptionClient(
     return consumer.get(path().with("consumer_group", consumerGroup));
   }
 
+  JsonNode errors() {
+    return consumer.get(path().below("/errors").with("source", source));
+  }
+
   JsonNode post(String action, ObjectNode request) {
     return consumer.post(path().below("/" + action).with("source", source), request).body();
   }

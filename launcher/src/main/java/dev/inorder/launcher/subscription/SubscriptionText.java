@@ -1,5 +1,7 @@
 package dev.inorder.launcher.subscription;
 
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.text.Printable;
@@ -13,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Describes subscriptions for people, with commands that can be pasted.
@@ -21,6 +24,8 @@ import java.util.Optional;
  * @param connection the options that lead a pasted command to the same consumer
  */
 public record SubscriptionText(Terminal terminal, Optional<String> source, String connection) {
+  private static final Set<String> ORDINARY_STATES =
+      Set.of("handled", "waiting", "failing", "passed");
   private static final String INDENT = "  ";
   private static final int SKIPS_SHOWN = 10;
 
@@ -43,7 +48,7 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
             Column.text("oldest").of(each -> age(each.path("oldest_unhandled_at"))),
             Column.number("failing flows").at("/failing_flows"),
             Column.number("attempts").at("/last_error/attempts"),
-            Column.id("last error").at("/last_error/error"))
+            Column.id("last error").of(each -> error(each.path("last_error"))))
         .withNote(SubscriptionText::note)
         .add(subscriptions)
         .linesOr("No subscriptions.", terminal);
@@ -87,7 +92,7 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
             Column.number("seq"),
             Column.number("attempts"),
             Column.text("retry at").at("/retry_at"));
-    table.withNote(each -> each.path("error").asText()).add(failures);
+    table.withNote(SubscriptionText::error).add(failures);
     List<String> lines = new ArrayList<>(List.of(""));
     source.ifPresent(id -> lines.add("Source " + id + ":"));
     lines.addAll(table.lines(terminal));
@@ -176,6 +181,7 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
                     ? "no lag"
                     : "lag %d, oldest %s"
                         .formatted(lag, age(progress.path("oldest_unhandled_at")))));
+    lines.addAll(states(progress.path("states")));
     if (lag > 0) {
       lines.addAll(stall(progress));
     }
@@ -190,6 +196,45 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
                   Hint.command("subscriptions show", progress.path("name").asText(), connection))));
     }
     return lines;
+  }
+
+  /** The last handled seq and the lag say it all, unless an event has another state. */
+  private List<String> states(JsonNode ranges) {
+    if (ranges.findValuesAsText("state").stream().allMatch(ORDINARY_STATES::contains)) {
+      return List.of();
+    }
+    var text =
+        ranges.valueStream().map(SubscriptionText::range).collect(joining(", ", "Seq ", "."));
+    return Text.wrapped(text, terminal.columns(), INDENT);
+  }
+
+  private static String range(JsonNode range) {
+    long first = range.path("first_seq").asLong();
+    long last = range.path("last_seq").asLong();
+    var state = range.path("state").asText();
+    return (first == last ? first + " " : first + "-" + last + " ")
+        + switch (state) {
+          case "acknowledged" -> "missed and acknowledged";
+          case "unwanted" -> "not wanted";
+          case "passed" -> "handled or not wanted";
+          case "unknown" -> "not checked";
+          default -> state;
+        };
+  }
+
+  /** A line for each subscription with failing flows or misses, which a list of flows may lack. */
+  public static List<String> needingAttention(JsonNode subscriptions) {
+    return subscriptions
+        .valueStream()
+        .filter(each -> each.path("failing_flows").asLong() + each.path("missed").asLong() > 0)
+        .map(each ->
+            Hint.of(
+                    "subscription %1$s: %2$,d failing flows, %3$,d missed events; see ./inorder subscriptions show %1$s")
+                .formatted(
+                    each.path("name").asText(),
+                    each.path("failing_flows").asLong(),
+                    each.path("missed").asLong()))
+        .toList();
   }
 
   private List<String> stall(JsonNode progress) {
@@ -227,9 +272,7 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
     return advice(
         "Seq %d failed on attempt %d: %s"
             .formatted(
-                failure.path("seq").asLong(),
-                failure.path("attempts").asLong(),
-                failure.path("error").asText()),
+                failure.path("seq").asLong(), failure.path("attempts").asLong(), error(failure)),
         "Fix the handler; the event is retried automatically. To retry it now, or skip it:",
         retryAndSkip(name, failure));
   }
@@ -267,6 +310,11 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
         .path("error")
         .asText(cause.path("reason").asText())
         .endsWith("decides with inorder topics");
+  }
+
+  /** A failure's error without its stack trace. Release 0.4 has no summary. */
+  static String error(JsonNode failure) {
+    return failure.path("summary").asText(failure.path("error").asText());
   }
 
   static boolean isPaused(JsonNode subscription) {

@@ -35,10 +35,13 @@ import picocli.CommandLine.Spec;
     description = {
       "list              state, lag and last error of each subscription",
       "show NAME         one subscription, its failing, skipped and missed events",
+      "errors NAME       its failing flows, grouped by their error",
       "pause NAME        stop delivering and wait until idle; needs --reason",
       "resume NAME       continue delivering",
       "retry NAME FLOW   retry the flow's failed event now",
       "skip NAME FLOW    drop the flow's failed event; needs --seq and --reason",
+      "retry NAME --all, or --group ID    retry many flows",
+      "skip NAME --group ID --plan ID     skip many flows; needs --reason",
       "replay NAME       queue stored events again; needs --reason",
       "cancel NAME       stop a replay and unqueue its events; needs --reason",
       "rebuild NAME      pause, empty your tables, replay, resume; needs --reason",
@@ -61,10 +64,11 @@ public final class SubscriptionsCommand extends ClientCommand {
   private enum Action {
     LIST("", ""),
     SHOW("NAME", "--source --limit"),
+    ERRORS("NAME", "--source"),
     PAUSE("NAME", "--actor --reason --dry-run --timeout --consumer-group"),
     RESUME("NAME", "--actor --reason --dry-run --yes"),
-    RETRY("NAME FLOW", "--actor --reason --dry-run --source --seq"),
-    SKIP("NAME FLOW", "--actor --reason --dry-run --source --seq"),
+    RETRY("NAME FLOW", "--actor --reason --dry-run --source --seq --all --group"),
+    SKIP("NAME FLOW", "--actor --reason --dry-run --source --seq --group --plan"),
     REPLAY(
         "NAME",
         "--actor --reason --dry-run --source --flow --kinds --missed --skipped --seq --since --until --resend --yes"),
@@ -113,7 +117,7 @@ public final class SubscriptionsCommand extends ClientCommand {
       names = "--source",
       paramLabel = "NAME|ID",
       description =
-          "The flow's source. Default: all for show, replay, cancel and acknowledge, otherwise the producer's, or the only upstream.")
+          "The flow's source. Default: all, or for one flow the producer's or the only upstream.")
   private Optional<String> source = Optional.empty();
 
   @Option(
@@ -142,6 +146,7 @@ public final class SubscriptionsCommand extends ClientCommand {
   private Optional<String> consumerGroup = Optional.empty();
 
   @Mixin private ReplayOptions filters = new ReplayOptions();
+  @Mixin private ManyFailures.Options many = new ManyFailures.Options();
   @Mixin private Rebuild.Options steps = new Rebuild.Options();
 
   @Override
@@ -153,10 +158,17 @@ public final class SubscriptionsCommand extends ClientCommand {
       switch (action) {
         case LIST -> list();
         case SHOW -> show();
+        case ERRORS -> failures().list();
         case PAUSE -> change("paused");
         case RESUME -> change("resumed");
         case DELETE -> change("deleted");
-        case RETRY, SKIP -> actOnFlow();
+        case RETRY, SKIP -> {
+          if (many.isGiven()) {
+            failures().act(action.word(), request().put("dry_run", isDryRun), many);
+          } else {
+            actOnFlow();
+          }
+        }
         case REPLAY -> replay();
         case CANCEL -> cancel();
         case REBUILD -> rebuild();
@@ -181,9 +193,16 @@ public final class SubscriptionsCommand extends ClientCommand {
 
   private void checkUsage() {
     var given = (name.isEmpty() ? "" : "NAME") + (flow.isEmpty() ? "" : " FLOW");
-    require(
-        given.equals(action.arguments),
-        action.arguments.isEmpty() ? "takes no argument" : "takes " + action.arguments);
+    if (many.isGiven()) {
+      require(
+          given.equals("NAME") && !many.isAmbiguous() && filters.oneSeq().isEmpty(),
+          "takes NAME, and only one of a flow, --all and --group");
+    } else {
+      require(
+          given.equals(action.arguments),
+          action.arguments.isEmpty() ? "takes no argument" : "takes " + action.arguments);
+      require(!many.hasPlan(), "takes --plan only with --group");
+    }
     for (var option : command.commandLine().getParseResult().matchedOptions()) {
       require(
           List.of(action.options.split(" ")).contains(option.longestName()),
@@ -191,10 +210,14 @@ public final class SubscriptionsCommand extends ClientCommand {
     }
     boolean isAccounting =
         Set.of(Action.REPLAY, Action.CANCEL, Action.REBUILD, Action.ACKNOWLEDGE).contains(action);
-    if (action == Action.PAUSE || action == Action.SKIP || (isAccounting && !isDryRun)) {
+    if (action == Action.PAUSE
+        || (action == Action.SKIP && !many.isGiven())
+        || ((isAccounting || action == Action.SKIP) && !isDryRun)) {
       require(reason.isPresent(), "needs a --reason");
     }
-    if (action == Action.SKIP && !isDryRun) {
+    if (action == Action.SKIP && !isDryRun && many.isGiven()) {
+      require(many.hasPlan(), "needs the --plan, which --dry-run shows");
+    } else if (action == Action.SKIP && !isDryRun) {
       require(
           filters.oneSeq().isPresent(), "needs the failed event's --seq, which --dry-run shows");
     }
@@ -239,6 +262,11 @@ public final class SubscriptionsCommand extends ClientCommand {
       if (failures.size() == limit || skips.size() == limit) {
         lines.add("Stopped at --limit %d.".formatted(limit));
       }
+    }
+    if (subscription.path("failing_flows").asLong() > 1
+        && subscription.at("/last_error").has("summary")) {
+      lines.add("To group the failing flows by their error, and act on many at once:");
+      lines.add(Hint.command("subscriptions errors", name, servers.consumerOptions()));
     }
     if (subscription.path("missed").asLong() > 0) {
       for (var incident : consumer.get(new Query("/missed")).path("items")) {
@@ -315,7 +343,7 @@ public final class SubscriptionsCommand extends ClientCommand {
         servers.consumer().post(path.with("source", source.or(servers::source)), request).body();
     var line =
         "seq %d of %s in subscription %s; last error: %s"
-            .formatted(response.path("seq").asLong(), flow, name, response.path("error").asText());
+            .formatted(response.path("seq").asLong(), flow, name, SubscriptionText.error(response));
     output.print(response, () -> List.of(result(response) + line));
   }
 
@@ -411,6 +439,10 @@ public final class SubscriptionsCommand extends ClientCommand {
 
   private JsonNode postToSources(ObjectNode request) {
     return client().post(action.word(), request.put("dry_run", isDryRun));
+  }
+
+  private ManyFailures failures() {
+    return new ManyFailures(client(), output, servers.consumerOptions());
   }
 
   private SubscriptionClient client() {

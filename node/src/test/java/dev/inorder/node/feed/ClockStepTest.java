@@ -6,13 +6,16 @@ import static org.awaitility.Awaitility.await;
 import dev.inorder.fixtures.Engine;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Stored times that are an hour ahead, as after a backward step of the clock. */
+/** Stored times that are ahead, as after a backward step of the clock. */
 @Tag("proof")
 class ClockStepTest extends Network {
+  private static final long YEAR = Duration.ofDays(365).toMillis();
+
   @ParameterizedTest
   @MethodSource("dev.inorder.fixtures.Engine#all")
   void leaseOfADeadReplicaIsTakenOver(Engine engine) throws Exception {
@@ -34,5 +37,49 @@ class ClockStepTest extends Network {
         });
 
     eventually(() -> assertThat(payments.handled("orders", "A")).hasSize(sent.get()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void retentionGoesOnAtBothEndsAfterTheClockWasAYearAhead(Engine engine) throws Exception {
+    var orders = orders(engine);
+    var mail = reader(engine, "mail", orders, BEGINNING);
+    orders.append("order.noted", "A", IntStream.rangeClosed(1, 451).boxed().toArray());
+    eventually(() -> assertThat(mail.handled("orders", "A")).hasSize(451));
+    orders.inOutbox(
+        "UPDATE %s SET committed_at = committed_at + %d WHERE seq <= 450"
+            .formatted(engine == Engine.SQLITE ? "outbox" : "outbox_log", YEAR));
+    mail.inSource("orders", "UPDATE effect SET at = at + %d WHERE seq <= 450".formatted(YEAR));
+    orders.append("order.noted", "B", 1);
+    orders.append("order.noted", "Z", 1);
+
+    assertThat(orders.producer("/retention?retention=1d").at("/due/events").asInt()).isZero();
+    eventually(() ->
+        assertThat(orders.producer("/retention?retention=1s").at("/due/events").asInt())
+            .isEqualTo(452));
+    mail.stop();
+    mail.start("retention: 1s\n" + upstreams(orders.asUpstream(BEGINNING)));
+    eventually(() ->
+        assertThat(mail.consumer("/projection/A?source=orders").at("/base/seq").asInt())
+            .isEqualTo(451));
+    orders.stop();
+    orders.start("retention: 1s\n");
+    awaitBase(orders, "A", 451);
+    awaitBase(orders, "B", 1);
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void readerThatWasLastSeenInTheFutureCountsAsSilent(Engine engine) throws Exception {
+    var orders = orders(engine);
+    var mail = reader(engine, "mail", orders, BEGINNING);
+    eventually(() -> assertThat(orders.producer("/readers").path("items")).hasSize(1));
+    mail.stop();
+
+    eventually(() -> {
+      orders.inOutbox("UPDATE reader SET seen_at = " + (System.currentTimeMillis() + YEAR));
+      assertThat(orders.producer("/readers").at("/items/0/silent_seconds").asLong())
+          .isGreaterThan(3600);
+    });
   }
 }

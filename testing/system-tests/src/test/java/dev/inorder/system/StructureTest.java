@@ -99,7 +99,7 @@ class StructureTest {
     assertLayers(
         classes,
         "consumer",
-        "model store api source inbox apply subscription.definition subscription.activity subscription.queue subscription.sender subscription.webhook subscription.topic subscription.kafka subscription progress retention recovery upstream inspect registry");
+        "model store api source inbox apply subscription.definition subscription.activity subscription.queue subscription.failure subscription.sender subscription.webhook subscription.topic subscription.kafka subscription progress retention recovery upstream inspect registry");
   }
 
   /**

@@ -38,10 +38,14 @@ public final class ReplicaKindsTable {
 
   /**
    * Age is measured at this replica's previous renewal, so that after an outage the others have one
-   * interval to renew.
+   * interval to renew. A time in the future is set to now.
    */
   private static final String EXPIRE =
-      "DELETE FROM replica_kinds WHERE seen_at + ? < (SELECT min(seen_at) FROM replica_kinds WHERE replica = ?)";
+      """
+      WITH corrected AS (UPDATE replica_kinds SET seen_at = %1$s WHERE seen_at > %1$s + ?1)
+      DELETE FROM replica_kinds WHERE seen_at + ?1 < %1$s AND seen_at + ?1 < (SELECT min(seen_at) FROM replica_kinds WHERE replica = ?2)\
+      """
+          .formatted(NOW);
 
   private static final String LEAVE =
       "UPDATE replica_kinds SET has_stopped = true, seen_at = " + NOW + " WHERE replica = ?";

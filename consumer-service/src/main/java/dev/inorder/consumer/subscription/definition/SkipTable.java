@@ -4,12 +4,14 @@ import dev.inorder.consumer.model.InboxEntry.FlowSeq;
 import dev.inorder.consumer.store.SourceTable;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Signature;
+import dev.inorder.kit.service.SteadyClock.Elapsed;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -28,8 +30,20 @@ public record SkipTable(Subscription subscription) {
   /** The skips that no replay has undone. It needs the first three {@link #arguments}. */
   public static final String OPEN = "act WHERE replayed_at IS NULL AND " + IS_LAST;
 
-  private static final String COUNT = "SELECT count(*) FROM " + OPEN;
-  private static final String COUNT_OF_FLOW = COUNT + " AND flow_id = ?4";
+  /**
+   * Only a replay by release 0.4 leaves an earlier skip open, so many skips are not each checked
+   * for that.
+   */
+  private static final String COUNT =
+      """
+      SELECT CASE WHEN skips > 1000 THEN skips ELSE (SELECT count(*) FROM %s) END
+      FROM (SELECT count(*) AS skips FROM act WHERE replayed_at IS NULL AND %s) AS unchecked\
+      """
+          .formatted(OPEN, IS_OWN);
+
+  private static final String COUNT_OF_FLOW = "SELECT count(*) FROM " + OPEN + " AND flow_id = ?4";
+  private static final String FLOWS_SINCE =
+      "SELECT flow_id FROM act WHERE act = 'skip' AND subscription_id = ? AND flow_id IN (?) AND at >= ? AND replayed_at IS NULL";
   private static final String LIST =
       """
       SELECT position, flow_id, seq, (SELECT kind FROM effect WHERE flow_id = act.flow_id AND seq = act.seq), at, actor, reason
@@ -48,8 +62,12 @@ public record SkipTable(Subscription subscription) {
       "UPDATE act SET replayed_at = CAST(?6 AS bigint) WHERE flow_id = ?4 AND seq = ?5 AND "
           + IS_LAST;
 
-  private static final String MARK_HISTORY =
-      "UPDATE act SET is_history = 1 WHERE flow_id = ?4 AND seq = ?5 AND " + IS_LAST;
+  private static final String ADD =
+      """
+      INSERT INTO act (act, subscription_id, subscription, flow_id, seq, at, actor, reason, is_history)
+      SELECT 'skip', subscription, ?2, flow_id, seq, ?5, ?6, ?7, coalesce(is_history, 0) FROM subscription_event
+      WHERE subscription = ?1 AND flow_id = ?3 AND seq = ?4\
+      """;
 
   private static final String KEEP =
       """
@@ -63,9 +81,7 @@ public record SkipTable(Subscription subscription) {
   /** The arguments of a statement that contains {@link #OPEN}, whose own begin at 4. */
   public Object[] arguments(Object... more) {
     return Stream.concat(
-            Stream.of(
-                subscription.id(), subscription.name(), subscription.createdAt().toEpochMilli()),
-            Stream.of(more))
+            Stream.of(subscription.id(), subscription.name(), createdAt()), Stream.of(more))
         .toArray();
   }
 
@@ -73,6 +89,12 @@ public record SkipTable(Subscription subscription) {
     return flow.isPresent()
         ? view.one(COUNT_OF_FLOW, row -> row.integer(1), arguments(flow.get().value()))
         : view.one(COUNT, row -> row.integer(1), arguments());
+  }
+
+  /** Those of some flows that have had a skip since a time. */
+  public Set<String> flowsSince(Snapshot view, List<String> flows, Instant time) {
+    return Set.copyOf(
+        view.list(FLOWS_SINCE, row -> row.text(1), subscription.id(), flows, time.toEpochMilli()));
   }
 
   /** The latest skips before a position. */
@@ -96,9 +118,21 @@ public record SkipTable(Subscription subscription) {
     return undone;
   }
 
-  /** Notes that an event which was just skipped was being replayed as history. */
-  public void markHistory(Transaction tx, FlowId flow, long seq) {
-    tx.defer(MARK_HISTORY, arguments(flow.value(), seq));
+  /** Records the skips of events that are still in the queue. */
+  public void add(Transaction tx, List<FlowSeq> events, Signature by, Instant now) {
+    tx.changeOneEach(
+        ADD,
+        events.stream()
+            .map(each ->
+                List.of(
+                    subscription.id(),
+                    subscription.name(),
+                    each.flow().value(),
+                    each.seq(),
+                    now.toEpochMilli(),
+                    by.actor(),
+                    by.reason()))
+            .toList());
   }
 
   /** Makes the skips of these events count again. */
@@ -108,7 +142,14 @@ public record SkipTable(Subscription subscription) {
 
   /** Ties the skips of release 0.4 to the ID, before the source forgets the subscription's name. */
   public void keepOverRename(Transaction tx) {
-    tx.defer(KEEP, subscription.id(), subscription.createdAt().toEpochMilli());
+    tx.defer(KEEP, subscription.id(), createdAt());
+  }
+
+  /** A creation that is dated in the future would hide the skips until then. */
+  private long createdAt() {
+    return Elapsed.isInFuture(subscription.createdAt(), Instant.now())
+        ? 0
+        : subscription.createdAt().toEpochMilli();
   }
 
   private void setReplayed(Transaction tx, FlowId flow, long seq, Optional<Long> at) {

@@ -88,7 +88,7 @@ public final class SubscriptionStore {
 
   /** Workers count as live for as long as in the function {@code subscription_claim}. */
   private static final String IS_RENEWED =
-      "SELECT 1 FROM subscription WHERE id = ? AND renewed_at >= subscription_now() - 180000";
+      "SELECT 1 FROM subscription WHERE id = ? AND abs(renewed_at - subscription_now()) <= 180000";
 
   private static final String LAST_CHANGE = "SELECT digest FROM %s ORDER BY position DESC LIMIT 1";
 
@@ -369,15 +369,30 @@ public final class SubscriptionStore {
     return rows == 1;
   }
 
-  /** Audits an operator's action that takes effect in the sources' databases. */
-  public void audit(String action, Subscription subscription, String events, Signature by) {
-    var entry =
-        new AuditTable.Entry(
-            action, "subscription " + subscription.name() + ", " + events, by.actor(), by.reason());
-    database.write(tx -> {
-      AuditTable.add(tx, clock.instant(), entry);
-      return true;
-    });
+  /**
+   * Audits an operator's action that takes effect in the sources' databases, and returns the
+   * entry's position.
+   */
+  public long audit(String action, Subscription subscription, String events, Signature by) {
+    return database.write(
+        tx -> AuditTable.add(tx, clock.instant(), entry(action, subscription, events, by)));
+  }
+
+  public Instant now() {
+    return clock.instant();
+  }
+
+  /** Whether {@link #audit} has returned this position for the same arguments. */
+  public boolean isAudited(
+      long position, String action, Subscription subscription, String events, Signature by) {
+    return database.read(
+        view -> AuditTable.has(view, position, entry(action, subscription, events, by)));
+  }
+
+  private static AuditTable.Entry entry(
+      String action, Subscription subscription, String events, Signature by) {
+    return new AuditTable.Entry(
+        action, "subscription " + subscription.name() + ", " + events, by.actor(), by.reason());
   }
 
   /** A running replica that knows neither history nor the newer filters of a replay. */

@@ -1,6 +1,7 @@
 package dev.inorder.consumer.subscription.queue;
 
 import dev.inorder.consumer.subscription.definition.KindPatterns;
+import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.definition.Skip;
 import dev.inorder.consumer.subscription.definition.SkipTable;
 import dev.inorder.consumer.subscription.definition.Subscription;
@@ -89,7 +90,7 @@ public final class AccountingStore {
             if (mayBeOfAKind) {
               SubscriptionFeedTable.setAcknowledgedTo(tx, id, upTo);
             }
-            return MissTable.deleteSome(tx, id, upTo.toEpochMilli());
+            return MissTable.acknowledgeSome(tx, id, upTo.toEpochMilli());
           });
     }
   }

@@ -1,6 +1,8 @@
 package dev.inorder.consumer.subscription.queue;
 
 import dev.inorder.consumer.store.SourceTable;
+import dev.inorder.consumer.subscription.definition.Backlog;
+import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Word;
@@ -15,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The table {@code subscription_miss}. Its writers hold the subscription's row in {@code
- * subscription_feed}.
+ * The tables {@code subscription_miss} and {@code subscription_acknowledged}. Their writers hold
+ * the subscription's row in {@code subscription_feed}.
  */
 final class MissTable {
   private static final Logger LOG = LoggerFactory.getLogger("inorder");
@@ -57,12 +59,26 @@ final class MissTable {
 
   private static final String OLDER =
       " FROM subscription_miss WHERE subscription = ?1 AND at <= ?2 ORDER BY flow_id, last_seq LIMIT (SELECT ?3)";
-  private static final Sql DELETE_OLDER =
-      new Sql(
-          "DELETE FROM subscription_miss WHERE subscription = ?1 AND (flow_id, last_seq) IN (SELECT flow_id, last_seq"
-              + OLDER
-              + ")",
-          "DELETE FROM subscription_miss WHERE ctid = ANY (ARRAY(SELECT ctid" + OLDER + "))");
+  private static final Sql DELETE_OLDER = deleting("subscription_miss", OLDER);
+  private static final Sql DELETE_ACKNOWLEDGED =
+      deleting(
+          "subscription_acknowledged",
+          " FROM subscription_acknowledged WHERE subscription = ?1 LIMIT (SELECT ?2)");
+
+  private static final String KEEP_OLDER =
+      """
+      INSERT INTO subscription_acknowledged (subscription, flow_id, first_seq, last_seq)
+      SELECT * FROM (SELECT subscription, flow_id, first_seq, last_seq%s) AS older WHERE true
+      ON CONFLICT (subscription, flow_id, last_seq) DO UPDATE SET is_replayed = 0,
+        first_seq = CASE WHEN excluded.first_seq < subscription_acknowledged.first_seq THEN excluded.first_seq ELSE subscription_acknowledged.first_seq END\
+      """
+          .formatted(OLDER);
+
+  private static final String SET_REPLAYED =
+      """
+      UPDATE subscription_acknowledged AS own SET is_replayed = ?3 WHERE subscription = ?1 AND flow_id IN (?2) AND first_seq = last_seq
+        AND (SELECT 1 FROM subscription_event WHERE subscription = ?1 AND flow_id = own.flow_id AND seq = own.last_seq) = 1\
+      """;
 
   private MissTable() {}
 
@@ -136,13 +152,34 @@ final class MissTable {
   static void deleteQueued(Transaction tx, long id, Collection<String> flows) {
     tx.defer(NOTE_CAUSES, id, flows);
     tx.defer(DELETE_QUEUED, id, flows);
+    tx.defer(SET_REPLAYED, id, flows, 1);
+  }
+
+  /** Makes the acknowledgements of events that are about to leave the queue count again. */
+  static void restoreAcknowledged(Transaction tx, long id, Collection<String> flows) {
+    tx.defer(SET_REPLAYED, id, flows, 0);
   }
 
   /**
-   * Deletes some of the misses that were recorded by a time, and returns whether there were any.
+   * Acknowledges some of the misses that were recorded by a time, and returns whether there were
+   * any.
    */
-  static boolean deleteSome(Transaction tx, long id, long epochMillis) {
+  static boolean acknowledgeSome(Transaction tx, long id, long epochMillis) {
+    tx.change(KEEP_OLDER, id, epochMillis, DELETED_AT_ONCE);
     return tx.change(DELETE_OLDER.in(tx), id, epochMillis, DELETED_AT_ONCE) > 0;
+  }
+
+  /** Deletes some rows of a deleted subscription, and returns whether there were any. */
+  static boolean purgeSome(Transaction tx, long id) {
+    return tx.change(DELETE_OLDER.in(tx), id, Long.MAX_VALUE, DELETED_AT_ONCE) > 0
+        || tx.change(DELETE_ACKNOWLEDGED.in(tx), id, DELETED_AT_ONCE) > 0;
+  }
+
+  private static Sql deleting(String table, String from) {
+    return new Sql(
+        "DELETE FROM %s WHERE subscription = ?1 AND (flow_id, last_seq) IN (SELECT flow_id, last_seq%s)"
+            .formatted(table, from),
+        "DELETE FROM %s WHERE ctid = ANY (ARRAY(SELECT ctid%s))".formatted(table, from));
   }
 
   private static List<Miss> list(Snapshot view, long id, Miss.Cause cause) {

@@ -1,22 +1,17 @@
 package dev.inorder.consumer.subscription.queue;
 
-import dev.inorder.consumer.model.InboxEntry.FlowSeq;
-import dev.inorder.consumer.model.OperatorAction.What;
 import dev.inorder.consumer.model.Projection.Effect;
 import dev.inorder.consumer.source.OriginStore;
 import dev.inorder.consumer.store.LostSubscriptionStore;
-import dev.inorder.consumer.store.OperatorActionTable;
 import dev.inorder.consumer.store.SourceTable;
+import dev.inorder.consumer.subscription.definition.Backlog;
 import dev.inorder.consumer.subscription.definition.Definition;
-import dev.inorder.consumer.subscription.definition.SkipTable;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
-import dev.inorder.consumer.subscription.queue.Backlog.Failure;
 import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
 import dev.inorder.consumer.subscription.queue.SqlQueueFiller.Filled;
 import dev.inorder.consumer.subscription.queue.SubscriptionEventTable.SqlFutureFailures;
 import dev.inorder.event.FlowId;
-import dev.inorder.event.Intervention;
 import dev.inorder.event.SourceId;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
@@ -25,7 +20,6 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -227,32 +221,9 @@ public final class QueueStore {
     return database.read(view -> backlogs(view, subscription).of(flow));
   }
 
-  public List<Failure> failing(Subscription subscription, Optional<FlowId> after, int limit) {
-    return database.read(view -> backlogs(view, subscription).failing(after, limit));
-  }
-
-  /** Ends the backoff. Returns the event, or nothing if there is no such failed one. */
-  public Optional<Failure> retry(Subscription subscription, Action action) {
-    return act(
-        subscription,
-        action,
-        What.RETRY,
-        (tx, event) ->
-            SubscriptionEventTable.retry(tx, subscription.id(), event.flow(), event.seq()));
-  }
-
-  /** Drops the event without handling it. Returns it, or nothing if there is no such failed one. */
-  public Optional<Failure> skip(Subscription subscription, Action action) {
-    return act(
-        subscription,
-        action,
-        What.SKIP,
-        (tx, event) -> {
-          if (subscription.definition().destination().isEmpty()) {
-            SubscriptionEventTable.lowerBound(tx, subscription.id());
-          }
-          return SubscriptionEventTable.skip(tx, subscription.id(), event.flow(), event.seq());
-        });
+  public FailureStore failures(Subscription subscription) {
+    return new FailureStore(
+        database, subscription, start(subscription), clock, tx -> lock(tx, subscription));
   }
 
   /** Makes every failed event ready, as if it had never been tried. */
@@ -282,46 +253,12 @@ public final class QueueStore {
       if (!SubscriptionEventTable.isEmpty(tx, id)) {
         return SubscriptionEventTable.purgeEvents(tx, id);
       }
-      if (!SubscriptionEventTable.purgeCursors(tx, id)
-          && !MissTable.deleteSome(tx, id, Long.MAX_VALUE)) {
+      if (!SubscriptionEventTable.purgeCursors(tx, id) && !MissTable.purgeSome(tx, id)) {
         KindHistoryTable.delete(tx, id);
         ReplayTable.delete(tx, id);
         SubscriptionFeedTable.delete(tx, id);
       }
       return true;
-    });
-  }
-
-  private Optional<Failure> act(
-      Subscription subscription,
-      Action action,
-      What what,
-      BiPredicate<Transaction, Failure> change) {
-    return database.writeReadCommitted(tx -> {
-      lock(tx, subscription);
-      var failure =
-          backlogs(tx, subscription)
-              .failure(action.flow())
-              .filter(found -> action.seq().orElse(found.seq()) == found.seq());
-      if (failure.isEmpty() || action.request().isDryRun()) {
-        return failure;
-      }
-      long seq = failure.get().seq();
-      boolean isHistory =
-          SubscriptionEventTable.isHistory(tx, subscription.id(), action.flow(), seq);
-      if (!change.test(tx, failure.get())) {
-        return Optional.empty();
-      }
-      var step = Optional.of(new FlowSeq(action.flow(), seq));
-      OperatorActionTable.add(
-          tx,
-          new OperatorActionTable.OnSubscription(
-              what, subscription.id(), subscription.name(), step, action.request().by()),
-          clock.instant());
-      if (what == What.SKIP && isHistory) {
-        new SkipTable(subscription).markHistory(tx, action.flow(), seq);
-      }
-      return failure;
     });
   }
 
@@ -393,11 +330,4 @@ public final class QueueStore {
    */
   public record Wanted(
       Selection selection, Collection<FlowId> busy, int limit, int runLength, long bytes) {}
-
-  /**
-   * An operator's action on a flow's failed next event.
-   *
-   * @param seq if given, the action applies only to this event
-   */
-  public record Action(FlowId flow, Optional<Long> seq, Intervention request) {}
 }

@@ -62,7 +62,8 @@ final class SqlAttempts {
   private static final String FAIL =
       """
       UPDATE subscription_event
-      SET ready = 0, attempts = attempts + 1, error = ?4, failed_at = ?5, retry_at = ?6
+      SET ready = 0, attempts = attempts + 1, error = ?4, failed_at = ?5, retry_at = ?6,
+        first_failed_at = CASE WHEN attempts = 0 THEN ?5 ELSE coalesce(first_failed_at, failed_at) END
       WHERE subscription = ?1 AND flow_id = ?2 AND seq = ?3\
       """;
 

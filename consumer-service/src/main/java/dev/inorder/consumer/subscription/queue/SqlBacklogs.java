@@ -1,12 +1,14 @@
 package dev.inorder.consumer.subscription.queue;
 
 import dev.inorder.consumer.store.SourceTable;
+import dev.inorder.consumer.subscription.definition.Backlog;
+import dev.inorder.consumer.subscription.definition.Backlog.Failure;
 import dev.inorder.consumer.subscription.definition.KindPatterns;
 import dev.inorder.consumer.subscription.definition.Subscription;
-import dev.inorder.consumer.subscription.queue.Backlog.Failure;
 import dev.inorder.event.FlowId;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,34 +21,42 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
           SELECT position FROM subscription_event WHERE subscription = ?1 AND ready = 1 ORDER BY position LIMIT 1
         ))\
       """;
+
+  /**
+   * One pass also finds the flow that failed last, whose ID follows the time in the greatest text.
+   * A failed row is rarely behind another, and asking that costs several pages, so it is asked only
+   * of few.
+   */
   private static final String FAILED =
       """
-      SELECT flows, (SELECT at FROM effect WHERE position = oldest), attempts FROM (
-        SELECT count(*) AS flows, min(position) AS oldest, max(attempts) AS attempts
-        FROM subscription_event AS own WHERE subscription = ? AND retry_at >= 0 AND %s
+      SELECT flows, (SELECT at FROM effect WHERE position = oldest), attempts, substr(latest, 17) FROM (
+        SELECT count(*) AS flows, min(position) AS oldest, max(attempts) AS attempts,
+          max((1000000000000000 + failed_at) || flow_id) AS latest
+        FROM subscription_event AS own WHERE subscription = ?1 AND retry_at IS NOT NULL AND CASE
+          WHEN (SELECT count(*) FROM (SELECT 1 FROM subscription_event WHERE subscription = ?1 AND retry_at IS NOT NULL LIMIT 1001) AS few) > 1000
+          THEN true ELSE %s END
       ) AS failed\
       """
           .formatted(SqlQueuedEvents.IS_FIRST);
-  private static final String FAILURES =
-      """
-      SELECT flow_id, seq, attempts, error, failed_at, retry_at FROM subscription_event AS own
-      WHERE subscription = ?1 AND %s AND %s ORDER BY %s LIMIT ?3\
-      """;
 
-  /** {@code || ''} keeps the planner on the index of failed rows, away from the whole backlog. */
+  private static final String COLUMNS =
+      "flow_id, seq, attempts, error, CASE WHEN first_failed_at < failed_at THEN first_failed_at ELSE failed_at END, failed_at, retry_at";
+
+  /** {@code || ''} selects the index of failed rows, and not that of the whole backlog. */
   private static final String FAILURES_AFTER =
-      FAILURES.formatted(
-          "retry_at >= 0 AND flow_id || '' > ?2", SqlQueuedEvents.IS_FIRST, "flow_id || ''");
+      """
+      SELECT %s FROM subscription_event AS own WHERE subscription = ?1 AND retry_at IS NOT NULL
+      AND flow_id || '' > ?2 AND %s ORDER BY flow_id || '' LIMIT (SELECT ?3)\
+      """
+          .formatted(COLUMNS, SqlQueuedEvents.IS_FIRST);
 
-  private static final String LAST_FAILURE =
-      FAILURES.formatted("retry_at >= ?2", SqlQueuedEvents.IS_FIRST, "failed_at DESC");
   private static final String FAILURE_OF_FLOW =
       """
-      SELECT * FROM (
-        SELECT flow_id, seq, attempts, error, failed_at, retry_at FROM subscription_event
-        WHERE subscription = ? AND flow_id = ? ORDER BY seq LIMIT 1
+      SELECT %s FROM (
+        SELECT * FROM subscription_event WHERE subscription = ? AND flow_id = ? ORDER BY seq LIMIT 1
       ) AS first WHERE retry_at IS NOT NULL\
-      """;
+      """
+          .formatted(COLUMNS);
   private static final String QUEUED_OF_FLOW =
       """
       SELECT events, (SELECT at FROM effect WHERE position = oldest) FROM (
@@ -79,12 +89,29 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
       "SELECT seq FROM subscription_cursor WHERE subscription = ? AND flow_id = ?";
 
   Backlog ofAll() {
-    var last = failures(LAST_FAILURE, subscription.id(), 0, 1).stream().findFirst();
-    Row.Reader<Backlog> failed =
-        row -> new Backlog(0, row.time(2), row.integer(1), row.integer(3), last, 0, 0);
+    record Failed(long flows, Optional<Instant> oldest, long attempts, Optional<FlowId> last) {}
+    var failed =
+        view.one(
+            FAILED,
+            row ->
+                new Failed(
+                    row.integer(1),
+                    row.time(2),
+                    row.integer(3),
+                    row.optionalText(4).map(FlowId::new)),
+            subscription.id());
     return view.find(QUEUED, SqlBacklogs::counted, subscription.id(), Backlog.COUNTED_UP_TO)
         .orElseThrow()
-        .plus(view.find(FAILED, failed, subscription.id()).orElseThrow())
+        .plus(
+            new Backlog(
+                0,
+                failed.oldest,
+                failed.flows,
+                failed.attempts,
+                failed.last.flatMap(this::failure),
+                0,
+                0,
+                0))
         .plus(notQueued(Optional.empty()));
   }
 
@@ -93,9 +120,11 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
     var failed =
         failure(flow)
             .map(last ->
-                new Backlog(0, Optional.empty(), 1, last.attempts(), Optional.of(last), 0, 0));
+                new Backlog(0, Optional.empty(), 1, last.attempts(), Optional.of(last), 0, 0, 0));
+    long handled = view.find(HANDLED, row -> row.integer(1), id, flow.value()).orElse(0L);
     return new Backlog.OfFlow(
-        view.find(HANDLED, row -> row.integer(1), id, flow.value()).orElse(0L),
+        handled,
+        new SqlEventStates(view, subscription, start).of(flow, handled),
         view.find(QUEUED_OF_FLOW, SqlBacklogs::counted, id, flow.value(), Backlog.COUNTED_UP_TO)
             .orElseThrow()
             .plus(failed.orElse(Backlog.NONE))
@@ -103,6 +132,7 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
   }
 
   List<Failure> failing(Optional<FlowId> after, int limit) {
+    view.followIndexes();
     return failures(FAILURES_AFTER, subscription.id(), after.map(FlowId::value).orElse(""), limit);
   }
 
@@ -135,12 +165,14 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
             0,
             Optional.empty(),
             MissTable.count(view, id, flow),
-            toReplay);
+            toReplay,
+            feed.map(SubscriptionFeedTable.Feed::queued).orElse(0L));
     Row.Reader<Backlog> matching =
         row ->
             subscription.definition().matches(row.text(3))
                     || KindPatterns.covers(history.at(row.integer(4)), row.text(3))
-                ? counted(row)
+                ? new Backlog(
+                    row.integer(1), row.time(2), 0, 0, Optional.empty(), 0, 0, row.integer(1))
                 : Backlog.NONE;
     int limit = Backlog.COUNTED_UP_TO;
     return flow
@@ -163,7 +195,8 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
                 row.integer(3),
                 secrets.hide(row.text(4)),
                 row.time(5).orElseThrow(),
-                row.time(6).orElseThrow()),
+                row.time(6).orElseThrow(),
+                row.time(7).orElseThrow()),
         arguments);
   }
 

@@ -1,5 +1,6 @@
 package dev.inorder.consumer.subscription.queue;
 
+import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.AppliedEvent;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.Gone;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.Passing;

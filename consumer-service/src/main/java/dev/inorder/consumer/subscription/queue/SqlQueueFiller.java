@@ -4,6 +4,7 @@ import dev.inorder.consumer.store.KindChangeTable;
 import dev.inorder.consumer.store.LostSubscriptionTable;
 import dev.inorder.consumer.store.RestoredTypeTable;
 import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.definition.SkipTable;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.QueueStore.Feed;
@@ -13,6 +14,7 @@ import dev.inorder.consumer.subscription.queue.SubscriptionGate.Missed;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.Passing;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.Queued;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.Verdict;
+import dev.inorder.kit.service.SteadyClock.Elapsed;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,8 +57,9 @@ record SqlQueueFiller(
                 RestoredTypeTable.kindLostAfter(
                     tx,
                     subscription.id(),
-                    SubscriptionFeedTable.acknowledgedTo(tx, subscription.id())
-                        .orElse(subscription.createdAt())));
+                    trusted(
+                        SubscriptionFeedTable.acknowledgedTo(tx, subscription.id())
+                            .orElse(subscription.createdAt()))));
     KindHistoryTable.put(
         tx,
         subscription.id(),
@@ -130,14 +133,14 @@ record SqlQueueFiller(
 
   private Filled next(LongFunction<List<String>> kindsAt, long end) {
     var page = SqlEffectPage.read(tx, feed.position(), end, start);
-    boolean hasNews =
+    int queued =
         account(
             page,
             each -> SubscriptionGate.decide(each, kindsAt.apply(each.position()), createdAt(each)));
     if (page.last() > feed.position()) {
-      SubscriptionFeedTable.move(tx, subscription.id(), page.last());
+      SubscriptionFeedTable.move(tx, subscription.id(), page.last(), queued);
     }
-    return new Filled(page.last() < end ? Feed.BEHIND : Feed.CAUGHT_UP, hasNews);
+    return new Filled(page.last() < end ? Feed.BEHIND : Feed.CAUGHT_UP, queued > 0);
   }
 
   private void recordAbsence(KindHistory history) {
@@ -152,8 +155,8 @@ record SqlQueueFiller(
     KindHistoryTable.put(tx, subscription.id(), history.recordedTo(page.last()));
   }
 
-  /** Writes the verdict on everything in a page, and returns whether an event was queued. */
-  private boolean account(SqlEffectPage page, Function<Passing, Verdict> gate) {
+  /** Writes the verdict on everything in a page, and returns how many events were queued. */
+  private int account(SqlEffectPage page, Function<Passing, Verdict> gate) {
     List<AppliedEvent> queued = new ArrayList<>();
     List<Miss> missed = new ArrayList<>();
     for (var passing : page.items()) {
@@ -165,7 +168,7 @@ record SqlQueueFiller(
     }
     SubscriptionEventTable.add(tx, subscription.id(), queued);
     miss(missed);
-    return !queued.isEmpty();
+    return queued.size();
   }
 
   private boolean isCertainlyNew() {
@@ -176,7 +179,8 @@ record SqlQueueFiller(
   private Optional<Long> lostAfter() {
     return isCertainlyNew()
         ? Optional.empty()
-        : RestoredTypeTable.subscriptionLostAfter(tx, subscription.id(), subscription.createdAt());
+        : RestoredTypeTable.subscriptionLostAfter(
+            tx, subscription.id(), subscription.createdAt(), now);
   }
 
   /**
@@ -188,6 +192,13 @@ record SqlQueueFiller(
             && gone.erasedAt().isPresent()
             && lostAfter().filter(position -> position < gone.position()).isPresent()
         ? Instant.EPOCH
-        : subscription.createdAt();
+        : trusted(subscription.createdAt());
+  }
+
+  /**
+   * A time in the future would excuse all that happens until then, so it counts as the earliest.
+   */
+  private Instant trusted(Instant stored) {
+    return Elapsed.isInFuture(stored, now) ? Instant.EPOCH : stored;
   }
 }

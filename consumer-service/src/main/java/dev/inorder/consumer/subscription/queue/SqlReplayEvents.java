@@ -1,5 +1,6 @@
 package dev.inorder.consumer.subscription.queue;
 
+import dev.inorder.consumer.subscription.definition.Backlog;
 import dev.inorder.consumer.subscription.definition.KindPatterns;
 import dev.inorder.consumer.subscription.definition.SkipTable;
 import dev.inorder.consumer.subscription.definition.Subscription;

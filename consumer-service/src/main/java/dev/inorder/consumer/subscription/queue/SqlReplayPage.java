@@ -1,6 +1,8 @@
 package dev.inorder.consumer.subscription.queue;
 
 import dev.inorder.consumer.model.InboxEntry.FlowSeq;
+import dev.inorder.consumer.subscription.definition.Backlog;
+import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.definition.SkipTable;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.QueueStore.Feed;
@@ -285,6 +287,7 @@ final class SqlReplayPage {
     new SkipTable(subscription).restore(tx, skips);
     var cursors =
         tx.list(EARLIER_CURSORS, row -> List.of(id, row.text(1), row.integer(2)), id, flows);
+    MissTable.restoreAcknowledged(tx, id, flows);
     int events = tx.change(REMOVE, id, flows);
     tx.changeEach(RESTORE_CURSOR, cursors);
     onFirstRows(RELEASE, flows.stream());

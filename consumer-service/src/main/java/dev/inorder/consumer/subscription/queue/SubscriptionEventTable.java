@@ -1,8 +1,8 @@
 package dev.inorder.consumer.subscription.queue;
 
+import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.AppliedEvent;
-import dev.inorder.event.FlowId;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Dialect.TextArray;
@@ -70,11 +70,6 @@ final class SubscriptionEventTable {
       )\
       """;
 
-  private static final String RETRY =
-      """
-      UPDATE subscription_event SET retry_at = failed_at
-      WHERE subscription = ? AND flow_id = ? AND seq = ?\
-      """;
   private static final String FORGET_FAILURES =
       """
       UPDATE subscription_event
@@ -83,9 +78,6 @@ final class SubscriptionEventTable {
       """;
   private static final String ANY =
       "SELECT 1 FROM subscription_event WHERE subscription = ? ORDER BY flow_id LIMIT 1";
-
-  private static final String IS_HISTORY =
-      "SELECT 1 FROM subscription_event WHERE subscription = ? AND flow_id = ? AND seq = ? AND is_history = 1";
 
   private static final String COUNT_ROLLBACKS = "SELECT subscription_count_rollbacks(?)";
 
@@ -110,24 +102,6 @@ final class SubscriptionEventTable {
         events.stream()
             .map(each -> List.of(id, each.flow(), each.seq(), each.position()))
             .toList());
-  }
-
-  /** Returns false if the event is gone. */
-  static boolean skip(Transaction tx, long id, FlowId flow, long seq) {
-    boolean isRemoved = tx.change(REMOVE, id, flow.value(), seq) == 1;
-    if (isRemoved) {
-      tx.change(PROMOTE, id, flow.value(), seq);
-    }
-    return isRemoved;
-  }
-
-  /** Returns false if the event is gone. */
-  static boolean retry(Transaction tx, long id, FlowId flow, long seq) {
-    return tx.change(RETRY, id, flow.value(), seq) == 1;
-  }
-
-  static boolean isHistory(Snapshot view, long id, FlowId flow, long seq) {
-    return view.exists(IS_HISTORY, id, flow.value(), seq);
   }
 
   static void forgetFailures(Transaction tx, long id) {

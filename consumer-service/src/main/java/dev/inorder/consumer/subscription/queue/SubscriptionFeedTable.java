@@ -34,7 +34,7 @@ final class SubscriptionFeedTable {
   private static final String IS_OWN_ROW = "ctid = (SELECT ctid" + OWN_ROW + ")";
 
   private static final String FIND =
-      "SELECT position, incarnation, (SELECT coalesce(max(position), 0) FROM effect), kinds, has_work"
+      "SELECT position, incarnation, (SELECT coalesce(max(position), 0) FROM effect), kinds, has_work, queued"
           + OWN_ROW;
 
   private static final String FIND_IF_EMPTY =
@@ -54,7 +54,8 @@ final class SubscriptionFeedTable {
   /** The transaction has locked the row, so its address cannot change. */
   private static final Sql MOVE =
       Sql.on(
-          "UPDATE subscription_feed SET position = ?2 WHERE %s", "subscription = ?1", IS_OWN_ROW);
+          "UPDATE subscription_feed SET position = ?2, queued = queued + ?3 WHERE %s",
+          "subscription = ?1", IS_OWN_ROW);
 
   private static final String SET_KINDS =
       "UPDATE subscription_feed SET kinds = ?, subscription_name = ?, named_at = coalesce(named_at, ?), has_work = 1 WHERE subscription = ?";
@@ -81,7 +82,7 @@ final class SubscriptionFeedTable {
   private static final String FOLLOW =
       """
       WITH moved AS (
-        UPDATE subscription_feed SET position = position + ?3 WHERE ctid = (
+        UPDATE subscription_feed SET position = position + ?3, queued = queued + ?8 WHERE ctid = (
           SELECT ctid FROM subscription_feed
           WHERE %s AND incarnation = ?2 AND kinds = ?6 AND has_work = 0 AND position + ?3 = (SELECT max(position) FROM effect)
           AND (%%s) = ?7
@@ -116,10 +117,16 @@ final class SubscriptionFeedTable {
   private SubscriptionFeedTable() {}
 
   /** A row, and the position of the last effect. */
-  record Feed(long position, String incarnation, long end, String kinds, boolean hasWork) {
+  record Feed(
+      long position, String incarnation, long end, String kinds, boolean hasWork, long queued) {
     static Feed read(Row row) {
       return new Feed(
-          row.integer(1), row.text(2), row.integer(3), row.optionalText(4).orElse(""), row.flag(5));
+          row.integer(1),
+          row.text(2),
+          row.integer(3),
+          row.optionalText(4).orElse(""),
+          row.flag(5),
+          row.integer(6));
     }
 
     boolean hasKindsOf(Definition definition) {
@@ -168,8 +175,8 @@ final class SubscriptionFeedTable {
   }
 
   /** Moves past effects on which {@link SubscriptionGate} has decided. */
-  static void move(Transaction tx, long id, long position) {
-    tx.defer(MOVE.in(tx), id, position);
+  static void move(Transaction tx, long id, long position, int queued) {
+    tx.defer(MOVE.in(tx), id, position, queued);
   }
 
   /**
@@ -225,7 +232,8 @@ final class SubscriptionFeedTable {
         TextArray.of(kinds, Kind::value),
         TextArray.of(flows, FlowId::value),
         digest(subscription.definition()),
-        listed.lastChange());
+        listed.lastChange(),
+        effects.stream().filter(each -> kinds.contains(each.kind())).count());
   }
 
   /** Waits for whoever is queueing, and keeps others from it. */

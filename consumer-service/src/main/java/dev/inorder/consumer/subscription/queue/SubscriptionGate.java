@@ -1,6 +1,7 @@
 package dev.inorder.consumer.subscription.queue;
 
 import dev.inorder.consumer.subscription.definition.KindPatterns;
+import dev.inorder.consumer.subscription.definition.Miss;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package dev.inorder.consumer.subscription.queue;
 
 import dev.inorder.consumer.subscription.activity.SenderLeases;
 import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;

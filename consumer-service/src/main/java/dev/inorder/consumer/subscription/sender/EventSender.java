@@ -2,9 +2,9 @@ package dev.inorder.consumer.subscription.sender;
 
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Definition.Webhook;
+import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.Subscription.Condition;
-import dev.inorder.consumer.subscription.queue.Miss;
 import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.consumer.subscription.queue.QueueStore.Selection;
 import dev.inorder.consumer.subscription.queue.QueuedEvent;
@@ -15,6 +15,7 @@ import dev.inorder.consumer.subscription.queue.SubscriptionRunners.SubscriptionE
 import dev.inorder.consumer.subscription.sender.Response.Result;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.service.Mutex;
+import dev.inorder.kit.service.SteadyClock.Elapsed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -369,8 +370,9 @@ final class EventSender implements Sender {
 
   @Override
   public boolean hasBeenDownFor(Duration duration) {
-    var limit = senders.clock().instant().minus(duration);
-    return outage().filter(down -> down.since().isBefore(limit)).isPresent();
+    return outage()
+        .filter(down -> Elapsed.exceeds(duration, down.since(), senders.clock().instant()))
+        .isPresent();
   }
 
   @Override

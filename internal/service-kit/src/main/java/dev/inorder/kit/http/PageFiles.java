@@ -31,8 +31,13 @@ public record PageFiles(Role role, String resources, String policy) {
         Route.get(
             role,
             path,
+            Route.IGNORED_QUERY,
             ignored -> Response.text(308, "text/plain", "").with("Location", folder + "/")),
-        Route.get(role, path + "/", request -> answer("index.html", "text/html", request)),
+        Route.get(
+            role,
+            path + "/",
+            Route.IGNORED_QUERY,
+            request -> answer("index.html", "text/html", request)),
         Route.get(role, path + "/{file}", this::answer));
   }
 

@@ -238,6 +238,9 @@ public final class Request {
   }
 
   private static Map<String, String> query(String text, Set<String> known) {
+    if (known.equals(Route.IGNORED_QUERY)) {
+      return Map.of();
+    }
     Map<String, String> given = new HashMap<>();
     for (var pair : text.isEmpty() ? new String[0] : text.split("&", -1)) {
       var parts = pair.split("=", 2);

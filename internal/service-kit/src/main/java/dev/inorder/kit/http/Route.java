@@ -28,6 +28,9 @@ public record Route(
     Endpoint endpoint,
     Optional<LineEndpoint> lines) {
 
+  /** The parameters of a page, to whose links chat and mail programs add their own. */
+  static final Set<String> IGNORED_QUERY = Set.of("*");
+
   /** Answers a request, or throws {@link Refused}; it may be interrupted while it waits. */
   @FunctionalInterface
   public interface Endpoint {
@@ -146,7 +149,7 @@ public record Route(
       return this == needed || (reads && (needed == READ || needed == METRICS));
     }
 
-    String word() {
+    public String word() {
       return name().toLowerCase(Locale.ROOT);
     }
   }

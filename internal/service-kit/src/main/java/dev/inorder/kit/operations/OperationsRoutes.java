@@ -2,6 +2,7 @@ package dev.inorder.kit.operations;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.Route.Role;
@@ -24,7 +25,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The paths that every program answers: live, ready, and metrics for Prometheus. */
+/**
+ * The paths that every program answers: live, ready, metrics for Prometheus, and the roles of a
+ * token.
+ */
 public final class OperationsRoutes {
   /** The details may come from a database that hangs, and are then left out. */
   private static final long DETAILS_TIMEOUT_MS = 1_500;
@@ -63,7 +67,16 @@ public final class OperationsRoutes {
     return List.of(
         Route.get(Role.ANYBODY, "/health/live", ignored -> Response.json(200, status("live"))),
         Route.get(Role.ANYBODY, "/health/ready", ignored -> ready()),
-        Route.get(Role.METRICS, "/metrics", ignored -> metrics()));
+        Route.get(Role.METRICS, "/metrics", ignored -> metrics()),
+        Route.get(Role.READ, "/access", OperationsRoutes::access));
+  }
+
+  private static Response access(Request request) {
+    var body = JsonNodeFactory.instance.objectNode();
+    Stream.of(Role.READ, Role.WRITE, Role.RELAY, Role.OPERATE)
+        .filter(request::hasRole)
+        .forEach(role -> body.withArrayProperty("roles").add(role.word()));
+    return Response.json(200, body);
   }
 
   private Response ready() {

@@ -10,7 +10,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.Function;
 
-/** Gathers what is stalled or missed from the node's HTTP API, across all sources. */
+/** Gathers what is stalled, missed or skipped from the node's HTTP API, across all sources. */
 record NodeReport(StartedNode node) {
   /** Flows that are listed for each source, and for each cause or subscription. */
   private static final int LISTED_FLOWS = 100;
@@ -29,6 +29,7 @@ record NodeReport(StartedNode node) {
   ObjectNode read() {
     var report = JSON.createObjectNode();
     report.putArray("stalled");
+    report.putArray("skipped");
     report.put("more_stalled", false).putArray("unusable_sources");
     report.set("missed", get(Part.CONSUMER, "/missed").path("items"));
     report.set("subscriptions", get(Part.CONSUMER, "/subscriptions").path("items"));
@@ -55,6 +56,12 @@ record NodeReport(StartedNode node) {
             report,
             label.apply("failing").put("subscription", name),
             "/subscriptions/" + name + "/flows" + query);
+      }
+      if (subscription.has("skipped")) {
+        for (var skip :
+            get(Part.CONSUMER, "/subscriptions/" + name + "/skipped" + query).path("items")) {
+          report.withArrayProperty("skipped").add(((ObjectNode) skip).put("subscription", name));
+        }
       }
     }
     add(report, label.apply("blocked"), "/projection" + query + "&progress=blocked");

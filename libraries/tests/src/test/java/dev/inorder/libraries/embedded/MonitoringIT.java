@@ -69,6 +69,9 @@ class MonitoringIT extends Applications {
     assertThat(send(scale + "skip", skip + ",'seq':2}")).startsWith("409");
     assertThat(send(scale + "skip", skip + ",'seq':1,'dryRun':true}")).contains("\"dry_run\":true");
     assertThat(send(scale + "skip", skip + ",'seq':1}")).contains("\"skipped\"");
+    assertThat(send(actuator + "inorder", ""))
+        .contains("\"skipped\":[{\"source\":\"depot\",\"flow_id\":\"a/b %;c\",\"seq\":1")
+        .doesNotContain("\"cause\":\"failing\",\"source\":\"depot\"");
     database.jdbc().execute("INSERT INTO pause DEFAULT VALUES");
     assertThat(send(scale + "retry", "{'source':'application','flow_id':'B','reason':'test'}"))
         .contains("\"retried\"");

@@ -49,6 +49,7 @@ record Given(int status, String type, String text) {
         .replaceAll("\"epoch\":\\d{2,}", "\"epoch\":TIME")
         .replaceAll("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z", "TIME")
         .replaceAll("(cluster|topic)_id\":\"[\\w-]{22}", "$1_id\":\"ID")
+        .replaceAll("(\"plan\":\"\\d+)-\\w+", "$1-CHECKSUM")
         .replaceAll("//127.0.0.1:\\d+/", "//ADDRESS/")
         .replaceAll("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}[.0-9a-f]*", "UUID");
   }

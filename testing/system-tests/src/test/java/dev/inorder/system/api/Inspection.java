@@ -56,7 +56,7 @@ final class Inspection implements AutoCloseable {
         + " "
         + route.path()
         + " "
-        + route.parameters().stream().sorted().toList()
+        + route.parameters().stream().filter(name -> !name.equals("*")).sorted().toList()
         + " "
         + (route.role() == Role.ANYBODY ? "" : route.role().name().toLowerCase(Locale.ROOT));
   }
@@ -114,7 +114,12 @@ final class Inspection implements AutoCloseable {
   void askWrongly() throws IOException, InterruptedException {
     for (var operation : description.operations()) {
       var nonsense = request(operation.examplePath() + "?nonsense=1");
-      note(operation, send(nonsense.method(operation.method(), BodyPublishers.noBody())));
+      var answer = send(nonsense.method(operation.method(), BodyPublishers.noBody()));
+      if (operation.isAt("/docs") || operation.isAt("/docs/")) {
+        assertThat(answer.status()).as("a page ignores its query").isIn(200, 308);
+      } else {
+        note(operation, answer);
+      }
       askWithoutTheRight(operation);
       if (operation.parameters("query").contains("source")) {
         note(operation, send(request(operation, UNKNOWN_SOURCE, BodyPublishers.noBody())));

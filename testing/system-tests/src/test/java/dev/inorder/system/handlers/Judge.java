@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.event.Event;
 import dev.inorder.system.handlers.Decisions.Miss;
 import dev.inorder.system.handlers.Decisions.Range;
@@ -142,6 +143,39 @@ public final class Judge {
     return Stream.concat(disorder(handled).stream(), unaccounted(handled).stream())
         .map("after the rule for repeats, "::concat)
         .toList();
+  }
+
+  /**
+   * Judges the states that a flow's projection shows, from which the console and {@code explain}
+   * draw.
+   *
+   * @param handled the seqs that the handler has had, read after the states
+   */
+  public List<String> ofStates(String flow, JsonNode states, Set<Long> handled) {
+    List<String> faults = new ArrayList<>();
+    for (var range : states) {
+      var state = range.path("state").asText();
+      for (long seq = range.path("first_seq").asLong();
+          seq <= range.path("last_seq").asLong();
+          seq++) {
+        if (!isTrue(state, new Key(flow, seq), handled.contains(seq))) {
+          faults.add("shown as %s: %s %d".formatted(state, flow, seq));
+        }
+      }
+    }
+    return faults;
+  }
+
+  private boolean isTrue(String state, Key key, boolean isHandled) {
+    boolean isWaived = decisions.isWaived(key.flow, key.seq);
+    boolean isMissed = misses.stream().anyMatch(miss -> miss.range().has(key.flow, key.seq));
+    return switch (state) {
+      case "handled" -> isHandled;
+      case "unwanted", "passed" -> isHandled || isWaived || !expected.containsKey(key);
+      case "missed", "acknowledged" -> isMissed;
+      case "skipped", "voided" -> isWaived;
+      default -> true;
+    };
   }
 
   private boolean isExpected(Key key, Predicate<Event> matches) {

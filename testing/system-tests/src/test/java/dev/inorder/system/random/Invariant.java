@@ -22,6 +22,8 @@ enum Invariant {
       world -> ofEach(world.added, Invariant::unapplied), fault -> !fault.startsWith("diverged")),
   EVERY_EVENT_IS_ACCOUNTED_FOR(Stage::unaccounted, Judge::isLoss),
   SUBSCRIPTIONS_HAVE_NO_LAG(Invariant::lagging, ignored -> true),
+  EVENTS_ARE_SHOWN_AS_WHAT_THEY_ARE(
+      world -> ofEach(world.subscribers(), Subscriber::misshown), ignored -> false),
   ERASURES_FINISH(
       world ->
           ofEach(

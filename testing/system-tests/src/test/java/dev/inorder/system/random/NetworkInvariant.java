@@ -21,6 +21,8 @@ enum NetworkInvariant {
   SUBSCRIPTIONS_HAVE_NO_LAG(
       network -> ofEach(network.peers, peer -> Stage.lagging(peer.consumer(), peer.subscriptions)),
       ignored -> true),
+  EVENTS_ARE_SHOWN_AS_WHAT_THEY_ARE(
+      network -> ofEach(network.subscribers(), Subscriber::misshown), ignored -> false),
   PRODUCERS_LEARN_OF_ALL_PROGRESS(
       network -> ofEach(network.edges, NetworkInvariant::unreported), ignored -> true),
   ERASURES_FINISH(

@@ -1,14 +1,22 @@
 package dev.inorder.system.random;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toSet;
+
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.system.handlers.Decisions;
 import dev.inorder.system.handlers.Decisions.Miss;
 import dev.inorder.system.handlers.HandledTable;
 import dev.inorder.system.handlers.Judge;
+import dev.inorder.system.handlers.ReceiverLog.Entry;
 import dev.inorder.system.handlers.RepeatRule;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -36,6 +44,31 @@ record Subscriber(Stage stage, Inbox inbox, String name, Predicate<Event> wants)
     }
     var rows = rows();
     return judge().ofTable(rows);
+  }
+
+  /** The events whose state is shown wrongly. A replica of release 0.4 shows none. */
+  List<String> misshown() throws Exception {
+    var flows = Pages.items(query -> inbox.get("/projection?with=subscriptions&" + query + "&"));
+    Map<String, Set<Long>> handled =
+        stage.logs.containsKey(name)
+            ? stage.received(name, inbox.source()).stream()
+                .filter(Entry::isAcknowledgement)
+                .collect(groupingBy(Entry::flow, mapping(Entry::seq, toSet())))
+            : rows().stream()
+                .map(row -> row.split(" ", 3))
+                .collect(groupingBy(row -> row[0], mapping(row -> Long.valueOf(row[1]), toSet())));
+    var judge = judge();
+    List<String> faults = new ArrayList<>();
+    for (var flow : flows) {
+      var id = flow.path("flow_id").asText();
+      flow.path("subscriptions")
+          .valueStream()
+          .filter(each -> each.path("name").asText().equals(name))
+          .forEach(own ->
+              faults.addAll(
+                  judge.ofStates(id, own.path("states"), handled.getOrDefault(id, Set.of()))));
+    }
+    return faults;
   }
 
   /** Returns when every event is accounted for. The applications should be stopped. */

@@ -5,8 +5,8 @@ DECLARE
   own constant pg_catalog.record := subscription_for_workers(wanted);
   now_ms constant bigint := subscription_now();
   stored constant pg_catalog.text[] COLLATE pg_catalog."C" := ARRAY(SELECT json_array_elements_text(own.definition::json -> 'kinds'));
-  -- After a time without workers, such as an outage, each gets the whole grace period to come back.
-  was_idle constant boolean := coalesce(own.renewed_at, 0) < now_ms - 180000;
+  -- After a time without workers, such as an outage, or a step of the clock, each gets the whole grace period to come back.
+  was_idle constant boolean := abs(coalesce(own.renewed_at, 0) - now_ms) > 180000;
   claimed pg_catalog.jsonb;
   expired pg_catalog.text[] COLLATE pg_catalog."C";
   kept pg_catalog.text[] COLLATE pg_catalog."C";

@@ -11,6 +11,7 @@ DECLARE
   feed_address pg_catalog.tid;
   hold bigint;
   start bigint;
+  first_head bigint;
 BEGIN
   IF NOT pg_try_advisory_xact_lock('subscription_bound'::regclass::integer, hashint8(own)) THEN
     RETURN; -- Another replica is doing it.
@@ -28,19 +29,29 @@ BEGIN
     start := least(start, (SELECT position FROM subscription_event WHERE subscription = own AND ready = 1 ORDER BY position LIMIT 1));
   END IF;
 
-  -- Workers take first rows in these two orders, so the taken ones are near the start.
+  -- Workers take first rows in these two orders, so the taken ones are near the start. Whether a row is first costs
+  -- several pages, so that is asked only of taken ones. Retries are scattered, so few are read unless one was taken.
+  first_head := (SELECT position FROM subscription_head WHERE subscription = own AND ready = 1 AND position >= start ORDER BY position LIMIT 1);
   FOR head IN
-    SELECT flow_id, seq, position FROM (
-      (SELECT * FROM subscription_head WHERE subscription = own AND ready = 1 AND position >= start ORDER BY position LIMIT 5000)
+    SELECT first.flow_id, first.seq, first.position FROM (
+      (SELECT flow_id, seq, xmin, xmax FROM subscription_event WHERE subscription = own AND ready = 1 AND position >= first_head
+        ORDER BY position LIMIT 5000)
       UNION ALL
-      (SELECT * FROM subscription_head WHERE subscription = own AND retry_at <= (SELECT subscription_now())
-        ORDER BY retry_at LIMIT 5000)
-    ) AS first WHERE is_taken
+      (SELECT flow_id, seq, xmin, xmax FROM subscription_event WHERE subscription = own AND retry_at <= (SELECT subscription_now()) AND EXISTS (
+        SELECT FROM (
+          SELECT is_taken FROM subscription_head WHERE subscription = own AND retry_at <= (SELECT subscription_now()) ORDER BY retry_at LIMIT 20
+        ) AS due WHERE is_taken
+      ) AND retry_at >= (SELECT retry_at FROM subscription_head WHERE subscription = own AND retry_at >= 0 ORDER BY retry_at LIMIT 1)
+      ORDER BY retry_at LIMIT 5000)
+    ) AS near CROSS JOIN LATERAL (
+      SELECT * FROM subscription_head WHERE subscription = own AND flow_id = near.flow_id AND seq = near.seq OFFSET 0
+    ) AS first WHERE near.xmax <> '0' AND near.xmax <> near.xmin
   LOOP
     PERFORM FROM subscription_event WHERE subscription = own AND flow_id = head.flow_id AND seq = head.seq
     AND xmax <> '0' AND xmax <> xmin FOR UPDATE SKIP LOCKED;
     CONTINUE WHEN NOT FOUND;
     UPDATE subscription_event SET attempts = attempts + 1, failed_at = subscription_now(),
+      first_failed_at = CASE WHEN attempts = 0 THEN subscription_now() ELSE coalesce(first_failed_at, failed_at) END,
       error = CASE WHEN seq = head.seq AND (SELECT payload IS NULL FROM subscription_read(head.flow_id, head.seq, head.position))
         THEN subscription_damage(flow_id, seq) ELSE subscription_rollback_error() END,
       ready = CASE WHEN attempts = 0 THEN ready ELSE 0 END,
@@ -54,9 +65,12 @@ BEGIN
 
   -- A worker that takes the same events again at once keeps them locked. If the oldest taken row has a new taker since
   -- the last call, take leaves rolled-back rows alone until they are counted.
-  SELECT position, taker::text INTO oldest FROM (
-    SELECT * FROM subscription_head WHERE subscription = own AND ready = 1 AND position >= start ORDER BY position LIMIT 5000
-  ) AS first WHERE is_taken LIMIT 1;
+  SELECT near.position, near.xmax::text AS taker INTO oldest FROM (
+    SELECT flow_id, seq, position, xmin, xmax FROM subscription_event WHERE subscription = own AND ready = 1 AND position >= first_head
+    ORDER BY position LIMIT 5000
+  ) AS near CROSS JOIN LATERAL (
+    SELECT FROM subscription_head WHERE subscription = own AND flow_id = near.flow_id AND seq = near.seq OFFSET 0
+  ) AS first WHERE near.xmax <> '0' AND near.xmax <> near.xmin LIMIT 1;
   IF feed.watched = oldest.position AND (feed.watched_xmax <> oldest.taker OR bound.held_until IS NOT NULL) THEN
     hold := subscription_now() + 5000;
   END IF;

@@ -1,10 +1,11 @@
-package dev.inorder.consumer.subscription.queue;
+package dev.inorder.consumer.subscription.definition;
 
 import static java.util.Comparator.comparing;
 
 import dev.inorder.event.FlowId;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
  * @param maxAttempts the most that any failing flow has had
  * @param missed the events that it did not get, which are not part of the lag
  * @param toReplay the part of the lag that a replay has yet to queue
+ * @param arrived a counter of the wanted events, whose rise less that of the lag is what was
+ *     handled
  */
 public record Backlog(
     long lag,
@@ -25,27 +28,48 @@ public record Backlog(
     long maxAttempts,
     Optional<Failure> lastFailure,
     long missed,
-    long toReplay) {
+    long toReplay,
+    long arrived) {
 
   public static final int COUNTED_UP_TO = 1_000_000;
   public static final Backlog NONE = of(0, Optional.empty());
 
-  /** A flow's next event, which has failed. */
+  /**
+   * A flow's next event, which has failed.
+   *
+   * @param firstAt when its first attempt failed, with any error
+   */
   public record Failure(
       Optional<String> source,
       FlowId flow,
       long seq,
       long attempts,
       String error,
+      Instant firstAt,
       Instant at,
-      Instant retryAt) {}
+      Instant retryAt) {
 
-  /** One flow's backlog, and the last of its events that was handled, or 0. */
-  public record OfFlow(long handledSeq, Backlog backlog) {}
+    /** The error without its stack trace. */
+    public String summary() {
+      return summary(error);
+    }
+
+    public static String summary(String error) {
+      var lines = error.strip().lines();
+      // Python's own traceback ends with the exception.
+      return (error.startsWith("Traceback (")
+              ? lines.reduce((earlier, later) -> later)
+              : lines.findFirst())
+          .orElse("");
+    }
+  }
+
+  /** One flow's backlog, the last of its events that was handled or 0, and the states of all. */
+  public record OfFlow(long handledSeq, List<EventStates> states, Backlog backlog) {}
 
   /** Events without failures. */
   public static Backlog of(long lag, Optional<Instant> oldest) {
-    return new Backlog(lag, oldest, 0, 0, Optional.empty(), 0, 0);
+    return new Backlog(lag, oldest, 0, 0, Optional.empty(), 0, 0, 0);
   }
 
   public Backlog plus(Backlog other) {
@@ -56,6 +80,7 @@ public record Backlog(
         Math.max(maxAttempts, other.maxAttempts),
         Stream.concat(lastFailure.stream(), other.lastFailure.stream()).max(comparing(Failure::at)),
         missed + other.missed,
-        toReplay + other.toReplay);
+        toReplay + other.toReplay,
+        arrived + other.arrived);
   }
 }

@@ -1,4 +1,4 @@
-package dev.inorder.consumer.subscription.queue;
+package dev.inorder.consumer.subscription.definition;
 
 import dev.inorder.event.Word;
 import java.time.Instant;
@@ -66,7 +66,7 @@ public record Miss(Cause cause, String flow, long firstSeq, long lastSeq, boolea
     public static final int LISTED = 100;
 
     /** This incident, or one without flows for each lost source in it. */
-    Stream<Incident> bySource() {
+    public Stream<Incident> bySource() {
       return cause == Cause.SOURCE_LOST
           ? listed.stream()
               .map(miss ->

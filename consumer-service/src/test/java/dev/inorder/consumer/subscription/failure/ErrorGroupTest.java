@@ -1,0 +1,35 @@
+package dev.inorder.consumer.subscription.failure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inorder.consumer.subscription.definition.Backlog.Failure;
+import dev.inorder.event.FlowId;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ErrorGroupTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          order:anna | order:anna has no stock~  at Stock.take(Stock.java:12) | * has no stock
+          a | a payment failed at a bank | * payment failed at * bank
+          42 | status 503: order 42 took 1.5 s | status 503: order * took * s
+          A | no user anna@example.com in 00000000-0000-4000-8000-00000000000a | no user * in *
+          A | psycopg2.OperationalError: SQLSTATE 57P01, costs $5 | psycopg2.OperationalError: SQLSTATE 57P01, costs $*
+          A | Traceback (most recent call last):~  File "x.py", line 3~KeyError: 'sku'~ | KeyError: 'sku'
+          A | `` | ``
+          """)
+  void patternLeavesOutWhatDiffersBetweenFlows(String flow, String error, String pattern) {
+    var time = Instant.EPOCH;
+    var failure =
+        new Failure(
+            Optional.empty(), new FlowId(flow), 1, 1, error.replace('~', '\n'), time, time, time);
+
+    assertThat(ErrorGroup.patternOf(failure)).isEqualTo(pattern);
+  }
+}
