@@ -57,7 +57,7 @@ public final class BenchCommand {
                 "postgres: WAL, CPU, memory and replicas on PostgreSQL.",
                 "subscriptions: throughput, concurrency, failing flows and backlog, on both engines.",
                 "kafka: publishing against a take worker on PostgreSQL: single events, many flows and one flow.",
-                "network: nodes on PostgreSQL against their targets: saga, append, p99, catch-up and idle.",
+                "network: nodes on PostgreSQL against their targets: saga, append, p99, catch-up, idle and failures.",
                 "retention: deletion against its targets, on both engines: soak, backlog and bytes.",
                 "timeouts: many that are due at once, and single ones: sqlite and postgres.",
                 "peers: against other outbox libraries, which make peers compiles: calls, append, throughput, latency, idle, flush, costs, backlog and fan-out.",

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import dev.inorder.bench.harness.FixedRate;
 import dev.inorder.bench.harness.Session;
 import dev.inorder.bench.harness.Stand;
+import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.stack.NodeProcess;
 import dev.inorder.launcher.stack.Surroundings;
 import java.net.URI;
@@ -63,6 +64,14 @@ final class Member implements AutoCloseable {
 
   URI producerUrl() {
     return node.producer().url();
+  }
+
+  Client producer() {
+    return node.producer();
+  }
+
+  Client consumer() {
+    return node.consumer();
   }
 
   String databaseUrl() {

@@ -19,7 +19,8 @@ public final class NetworkCosts {
           new Row("append", FanOut::measure),
           new Row("p99", FaultyReader::measure),
           new Row("catch-up", CatchUp::measure),
-          new Row("idle", Saga::idle));
+          new Row("idle", Saga::idle),
+          new Row("failures", ManyFailures::measure));
 
   private NetworkCosts() {}
 
