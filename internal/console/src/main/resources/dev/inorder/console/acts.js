@@ -28,12 +28,12 @@ export function offered(flow, schemas) {
     acts.push({ name: `support ${schemaName(schemas)}`, prepare: () => support(flow) });
   }
   if (delivery.state === 'quarantined') {
-    acts.push({ name: 'release quarantine', prepare: () => release(flow) });
+    acts.push({ name: 'release quarantine', service: 'producer', prepare: () => release(flow) });
   } else if (hasUnsent || processing.waiting_for <= ledgers.committed) {
-    acts.push({ name: 'send now', prepare: () => sendNow(flow) });
+    acts.push({ name: 'send now', service: 'producer', prepare: () => sendNow(flow) });
   } else if (processing.progress === 'ready') {
     // The consumer may have lost it.
-    acts.push({ name: 'send again', prepare: () => sendNow(flow) });
+    acts.push({ name: 'send again', service: 'producer', prepare: () => sendNow(flow) });
   }
   if (processing.blocked || processing.progress === 'ready') {
     acts.push(applyNow(flow));

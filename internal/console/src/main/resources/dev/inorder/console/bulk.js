@@ -1,4 +1,5 @@
 // Retries all quarantined events that match the list's filter.
+import { mayOperate } from './access.js';
 import { read } from './address.js';
 import { Trouble, send } from './api.js';
 import { answer, answerOf, run } from './doing.js';
@@ -12,7 +13,7 @@ const MAX_NAMED_EVENTS = 10;
 const button = byId('bulk');
 
 export function showBulkRetry(flows = []) {
-  button.hidden = !flows.some(({ delivery }) => delivery.state === 'quarantined');
+  button.hidden = !mayOperate('producer') || !flows.some(({ delivery }) => delivery.state === 'quarantined');
   list(byId('bulk-result'), [answerOf(BULK)].filter(Boolean), () => 'result', () => answer(BULK));
 }
 

@@ -16,6 +16,10 @@ export const STATES = {
   voided: 'voided',
   acknowledged: 'conflict acknowledged',
   damaged: 'damaged',
+  missed: 'missed',
+  skipped: 'skipped',
+  unwanted: 'not wanted',
+  passed: 'handled or not wanted',
   unknown: 'not checked',
 };
 
@@ -105,6 +109,21 @@ export function cell(from, state, to = from) {
 
 /** All three rows. */
 export const cells = flow => draw(Object.entries(standing(flow)));
+
+/** The cell for each state of an event in a subscription, where their names differ. */
+const CELLS = { handled: 'done', failing: 'stopped', acknowledged: 'skipped' };
+
+/** A subscription's row. A consumer of release 0.4 has no `states`, so only its failure is known. */
+export function handlerRow({ name, states = [], last_error: last }, applied) {
+  function stateOf(seq) {
+    if (seq === last?.seq) return 'stopped';
+    if (seq > applied) return 'yet';
+    const { state } = states.find(range => range.first_seq <= seq && seq <= range.last_seq) ?? {};
+    return CELLS[state] ?? (Object.hasOwn(STATES, state) ? state : 'unknown');
+  }
+  const ends = [applied, ...states.map(range => range.last_seq)];
+  return { label: name, stateOf, ends, special: last ? [last.seq] : [] };
+}
 
 /** Any rows, in the form that `aligned` takes. */
 export const cellRows = rows => draw(aligned(rows));

@@ -51,6 +51,7 @@ export const isErasable = flow => Boolean(flow?.type) && flow.seq > 0 && !flow.e
 
 export const erase = ({ flow_id: id }) => ({
   name: 'erase',
+  service: 'producer',
   prepare: () => ({
     title: `Erase flow ${id}?`,
     effects: [

@@ -1,4 +1,5 @@
 // The buttons of a flow, and what came of them. An answer stays with its flow until it is put away.
+import { mayOperate } from './access.js';
 import { bad, offered } from './acts.js';
 import { send, withOwnSource } from './api.js';
 import { ask } from './ask.js';
@@ -19,9 +20,9 @@ export const forget = () => answers.clear();
 export const buttons = (flow, schemas) =>
   offered(flow, schemas).map(act => button(flow.flow_id, act));
 
-/** The action's result is shown with the given flow. */
+/** The action's result is shown with the given flow. It is the consumer's unless it has a `service`. */
 export const button = (id, act) =>
-  el('button', { type: 'button', onclick: () => run(id, act) }, act.name);
+  mayOperate(act.service) ? el('button', { type: 'button', onclick: () => run(id, act) }, act.name) : '';
 
 /** What came of the last act, with a button that puts it away. */
 export function answer(id) {
@@ -58,7 +59,8 @@ export async function run(id, act) {
 async function carryOut(id, wanted, prepared) {
   keep(id, { kind: 'asked', text: 'Request sent; waiting for the result …' });
   try {
-    keep(id, prepared.told(await prepared.send(wanted)));
+    const showProgress = text => keep(id, { kind: 'asked', text });
+    keep(id, prepared.told(await prepared.send(wanted, showProgress)));
   } catch (trouble) {
     // Without an answer, or after a failure of the service, it may have been done all the same.
     const isOpen = trouble.status === 0 || trouble.status >= 500;

@@ -93,6 +93,7 @@ export function showFlow(all, schemas, types) {
 
 function draw(all, schemas, definition) {
   const { id, flow, from, projection } = all;
+  const missedBy = projection?.subscriptions?.filter(({ missed }) => missed > 0).map(({ name }) => name);
   return el(
     'div',
     el(
@@ -102,13 +103,13 @@ function draw(all, schemas, definition) {
       isErasable(flow) ? button(id, erase(flow)) : '',
     ),
     el('h2', { class: 'id' }, id),
-    flow ? standing(flow, schemas) : el('p', flow === null ? NO_STEP : 'Could not load this flow.'),
+    flow ? standing({ ...flow, missedBy }, schemas) : el('p', flow === null ? NO_STEP : 'Could not load this flow.'),
     consumersViolation(flow, projection),
     answer(id),
     deleted({ producer: flow, consumer: projection }),
     flow?.readers?.length > 0 ? part('Readers', readerProgress(flow)) : '',
     projection?.subscriptions &&
-      part('Subscriptions', subscriptionProgress(id, projection.subscriptions)),
+      part('Subscriptions', subscriptionProgress(id, projection.subscriptions, projection.last_seq)),
     el(
       'div',
       { class: 'two' },

@@ -7,7 +7,8 @@ import { stateOf } from './deletion.js';
 import { answer, answered, answerOf, buttons } from './doing.js';
 import { byId, command, el, list, say } from './dom.js';
 import { feedCells, feedStatus, readerCells, readerStatus } from './feed-flows.js';
-import { hasRelay } from './network.js';
+import { hasRelay, network } from './network.js';
+import { missedFlows } from './subscription-data.js';
 import { ageOf, count } from './words.js';
 
 const LIMIT = 50;
@@ -58,6 +59,22 @@ export async function withAnswered({ items }) {
   return [...first.filter(Boolean), ...items.filter(flow => !ids.includes(flow.flow_id))];
 }
 
+/** Marks the flows that have misses here, and adds them to a list that should have them. The producer knows of none. */
+export async function withMisses(flows, { items, own }) {
+  const { starts_with: prefix = '', type } = read();
+  const source = hasRelay() ? own : (network.upstreams.items.find(({ url }) => !url)?.name ?? null);
+  const misses = Map.groupBy(missedFlows(items, source), miss => miss.flow_id);
+  const isAbsent = id => id.startsWith(prefix) && !flows.some(flow => flow.flow_id === id);
+  const absent = chosen() === 'attention' ? [...misses.keys()].filter(isAbsent) : [];
+  const added = await Promise.all(
+    absent.slice(0, Math.max(0, listLimit() - flows.length)).map(id => one(id).catch(() => undefined)),
+  );
+  return [...flows, ...added.filter(flow => flow && (!type || flow.type === type))].map(flow => ({
+    ...flow,
+    missedBy: misses.get(flow.flow_id)?.map(({ subscription }) => subscription),
+  }));
+}
+
 /** One flow, as it stands in an overview. */
 export async function one(id) {
   const path = `api/producer/flows/${encodeURIComponent(id)}`;
@@ -87,6 +104,9 @@ export function showList(title, rows, { row, whenEmpty, emptyKey = {}, more }) {
 /** `{word, where}`. Beside a relay, the readers decide only when the relay's consumer has it all. */
 export function statusOf(flow) {
   const status = deliveryStatus(flow);
+  if (status.word === 'at rest' && flow.missedBy?.length > 0) {
+    return { word: 'missed', where: `by ${[...new Set(flow.missedBy)].join(', ')}` };
+  }
   const isErasing = flow.erasure === 'erasing' && !STALLS.includes(status.word);
   return isErasing ? { word: 'erasing', where: `event ${count(flow.seq)} is its erasure` } : status;
 }

@@ -1,4 +1,5 @@
 // Looks at the programs, and shows what the address names.
+import { loadAccess } from './access.js';
 import { read } from './address.js';
 import { flowTypes, get, loadHost } from './api.js';
 import { showBulkRetry } from './bulk.js';
@@ -8,7 +9,7 @@ import { withEarlyEvents } from './early.js';
 import { escaped } from './escape.js';
 import { showChoice } from './find.js';
 import { everything, showFlow } from './flow.js';
-import { overview, showFlows, withAnswered } from './flows.js';
+import { overview, showFlows, withAnswered, withMisses } from './flows.js';
 import { showAsOf, showPrograms } from './head.js';
 import { follow } from './live.js';
 import { showMap } from './map.js';
@@ -34,7 +35,7 @@ const last = {};
 /** Asks for all that is shown, and shows it unless the address has changed meanwhile. */
 async function look() {
   const address = location.hash;
-  await loadHost();
+  await Promise.all([loadHost(), loadAccess()]);
   const network = loadNetwork();
   // What else to ask depends on the network. Later looks at a pipe need not wait for it.
   if (!last.producer || hasMap()) await network;
@@ -58,12 +59,16 @@ function ofProducer() {
     }),
   };
   if (flow) return { ...asked, flow: everything(flow) };
-  const flows = asked.producer.then(withAnswered);
+  const handlers = subscriptions();
+  // The producer's flows are shown even while the consumer is down.
+  const flows = Promise.all([asked.producer.then(withAnswered), handlers.catch(() => ({ items: [] }))]).then(
+    ([own, known]) => withMisses(own, known),
+  );
   return {
     ...asked,
     flows: hasRelay() ? flows.then(withEarlyEvents) : flows,
     timeline: happenings(),
-    subscriptions: subscriptions(),
+    subscriptions: handlers,
     stalled: stalledFlows(),
   };
 }

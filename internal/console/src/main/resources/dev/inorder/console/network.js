@@ -1,10 +1,14 @@
 // Loads the producer's readers and the consumer's upstreams, and decides which need attention.
 import { get, host } from './api.js';
-import { plural } from './words.js';
+import { count, plural } from './words.js';
 
 const UNSUPPORTED_REUSE_MS = 60_000;
 const SILENT_SECONDS = 30;
 const LAGGING_SECONDS = 60;
+
+/** A consumer reports only so many flows that its subscriptions are not handling. */
+export const UNHANDLED_COUNTED_UP_TO = 500;
+
 const UNKNOWN = { items: [] };
 
 /** The last responses of `GET /readers` and `GET /upstreams`. They stay while a service is down. */
@@ -70,10 +74,13 @@ export function readerTroubles(reader) {
   return [
     isSilent && stopped('silent', { since, cause: 'It is down, or cannot reach this producer.' }),
     reader.ahead && stopped('ahead', { cause: 'It has events that this restored producer lacks.' }),
-    stalled > 0 && stopped(plural(stalled, 'stalled flow'), { cause: causes }),
+    stalled > 0 && stopped(`${stalledAt(reader)} stalled flow${stalled > 1 ? 's' : ''}`, { cause: causes }),
     !isSilent && isLagging(reader) && { level: 'gap', word: 'lagging', behind: oldest },
   ].filter(Boolean);
 }
+
+/** A reader's number of stalled flows, which may be a lower bound. */
+export const stalledAt = reader => count(reader.stalled_flows, UNHANDLED_COUNTED_UP_TO);
 
 export const stallCause = ({ cause, reason }) =>
   reason && reason !== cause ? `${cause}: ${reason}` : cause;

@@ -9,6 +9,7 @@ import {
   network,
   readerTroubles,
   stallCause,
+  stalledAt,
   upstreamNamed,
   upstreamTroubles,
 } from './network.js';
@@ -78,7 +79,7 @@ function readerDetails(name, reader, stalled) {
     answer(RESULT),
     flows.length > 0 ? table(['stalled flow', 'status', 'age'], flows.map(stallRow)) : '',
     total > flows.length
-      ? el('p', { class: 'quiet' }, `Showing ${flows.length} of ${count(total)}.`)
+      ? el('p', { class: 'quiet' }, `Showing ${flows.length} of ${stalledAt(reader)}.`)
       : '',
   );
 }
@@ -123,6 +124,7 @@ export const stallText = stall => [
 
 const deletion = ({ name }) => ({
   name: 'delete reader',
+  service: 'producer',
   prepare: () => ({
     title: `Delete reader ${name}?`,
     effects: [

@@ -40,17 +40,21 @@ const VOID_BASE = {
   ],
 };
 
+const serviceOf = name => REMEDIES[name].table.split('/')[0];
+
 /** The remedy that the flow's explanation names, as a list of at most one action. */
 export function recommended(flow) {
   const { action: name, event_id: id } = flow.explain;
   if (!Object.hasOwn(REMEDIES, name)) return [];
   const reason = flow.processing.blocked?.reason;
-  return [{ name, prepare: async () => request(name, id ?? (await rival(flow)), reason) }];
+  const prepare = async () => request(name, id ?? (await rival(flow)), reason);
+  return [{ name, service: serviceOf(name), prepare }];
 }
 
 /** A remedy for an event that the operator chooses. `reason` is why it is blocked, if it is. */
 export const remedy = (name, id, reason) => ({
   name: `${name} this event`,
+  service: serviceOf(name),
   prepare: () => request(name, id, reason),
 });
 

@@ -7,6 +7,7 @@ import { el } from './dom.js';
 import { TYPE_NAME, listLimit, showList } from './flows.js';
 import { upstreamNamed } from './network.js';
 import { atRest, handlerButtons, holds, sourceButtons, sourceCells } from './source-status.js';
+import { missedFlows } from './subscription-data.js';
 import { ageOf, count } from './words.js';
 
 /** Parked and failing flows cannot be filtered by the server, so this many of each are searched. */
@@ -60,7 +61,8 @@ export async function sourceFlows(source, totals, subscriptions) {
     listed(show === 'all'),
   ]);
   const [blocked, gaps, ...others] = lists;
-  const ordered = [wants('parked') ? parked : [], blocked, gaps, failing, ...others].flat();
+  const missed = wants('attention') ? missedFlows(subscriptions, source) : [];
+  const ordered = [wants('parked') ? parked : [], blocked, gaps, failing, missed, ...others].flat();
   const matching = ordered.map(({ flow_id: id }) => id).filter(id => id.startsWith(prefix));
   const ids = [...new Set([...answered(), ...matching])];
   const withId = (flows, id) => flows.find(flow => flow.flow_id === id);

@@ -1,7 +1,7 @@
 // The status of an upstream's flow in this service, and its remedies. A flow here is its projection
 // with the progress of each subscription, plus `parked` while it is parked.
 import { applyNow } from './acts.js';
-import { cellRows } from './cells.js';
+import { cellRows, handlerRow } from './cells.js';
 import { button } from './doing.js';
 import { remedy } from './remedies.js';
 import { retryAndSkip } from './subscription-actions.js';
@@ -31,7 +31,7 @@ export function holds(flow) {
       word: 'unhandled',
       seq: last.seq,
       since: oldest,
-      why: `${name} failed ${plural(last.attempts, 'time')} at event ${count(last.seq)}: ${last.error}`,
+      why: `${name} failed ${plural(last.attempts, 'time')} at event ${count(last.seq)}: ${last.summary ?? last.error}`,
     })),
     ...subscriptions
       .filter(({ missed }) => missed > 0)
@@ -60,10 +60,27 @@ const explained = stall => ({
     'Upgrade the consumer to release 0.4 or newer to get the remedies here, or see docs/operate/stalled-flows.md.',
 });
 
-export const atRest = ({ erasure, subscriptions }) =>
-  erasure
-    ? 'The flow is erased, and its payloads are deleted here.'
-    : `All accepted events are applied${subscriptions?.length ? ' and handled' : ''}.`;
+const EXCEPTIONS = {
+  skipped: 'skipped',
+  acknowledged: 'missed and acknowledged',
+  voided: 'voided',
+  unwanted: 'not wanted',
+};
+
+/** What is true of a flow that nothing holds. It is called handled only if every event is. */
+export function atRest({ erasure, subscriptions = [] }) {
+  if (erasure) return 'The flow is erased, and its payloads are deleted here.';
+  const exceptions = subscriptions.flatMap(({ name, states = [] }) =>
+    Object.entries(EXCEPTIONS).flatMap(([word, text]) => {
+      const ranges = states.filter(({ state }) => state === word);
+      const events = ranges.reduce((sum, range) => sum + range.last_seq - range.first_seq + 1, 0);
+      return events > 0 ? [` ${name}: ${plural(events, 'event')} ${text}.`] : [];
+    }),
+  );
+  const isHandled = ({ states }) => states?.every(({ state }) => state === 'handled');
+  const andHandled = subscriptions.length > 0 && subscriptions.every(isHandled) ? ' and handled' : '';
+  return `All accepted events are applied${andHandled}.${exceptions.join('')}`;
+}
 
 /** A row of cells for what is applied, and one for each subscription. */
 export function sourceCells(flow) {
@@ -78,17 +95,6 @@ export function sourceCells(flow) {
   const special = [blocked?.seq, parked?.seq, missing, next].filter(Boolean);
   const handlers = subscriptions.map(subscription => handlerRow(subscription, applied));
   return cellRows([{ label: 'applied', stateOf, ends: [applied], special }, ...handlers]);
-}
-
-/** An event of a kind that the subscription does not take counts as done. */
-function handlerRow({ name, lag, handled_seq: handled, last_error: last }, applied) {
-  const done = lag > 0 ? (last ? last.seq - 1 : handled) : applied;
-  function stateOf(seq) {
-    if (seq === last?.seq) return 'stopped';
-    if (seq <= done) return 'done';
-    return seq <= applied ? 'waiting' : 'yet';
-  }
-  return { label: name, stateOf, ends: [done], special: last ? [last.seq] : [] };
 }
 
 /** The remedies for a parked or blocked flow. */

@@ -4,9 +4,9 @@ import { el } from './dom.js';
 import { invalidate } from './subscription-data.js';
 import { plural } from './words.js';
 
-const told = text => ({ kind: 'told', text });
+export const told = text => ({ kind: 'told', text });
 
-const action = (name, subscription, path, details) => ({
+export const action = (name, subscription, path, details) => ({
   name,
   prepare: () => ({
     method: 'POST',

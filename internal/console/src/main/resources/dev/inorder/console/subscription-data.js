@@ -2,17 +2,24 @@
 import { read } from './address.js';
 import { get, host, items, ownSource } from './api.js';
 import { hasRelay } from './network.js';
+import { sample } from './plots.js';
 
 const REUSE_MS = 2000;
+
+/** Error groups read every failing flow, so they are reused for this many times as long as that took. */
+const ERRORS_REUSE_FACTOR = 20;
+
 const UNSUPPORTED_REUSE_MS = 60_000;
 const MAX_FAILING_FLOWS = 50;
 const MAX_ACTIONS = 40;
 
 let cached;
+let errors;
 
 /** Makes the next refresh show the effect of an operator action. */
 export function invalidate() {
   cached = undefined;
+  errors = undefined;
 }
 
 /** `{items, actions, own, failing}`, the last for the subscription that the address names. */
@@ -31,8 +38,29 @@ export async function subscriptions() {
     items: all,
     actions: read().source ? [] : await operatorActions(names, own),
     own,
-    failing: chosen && { name: chosen.name, items: await failingFlows(chosen, listed) },
+    failing: chosen && { name: chosen.name, items: await failingFlows(chosen, listed), errors: await errorsOf(chosen) },
   };
+}
+
+/** The listed flows of one source that have misses, as `{flow_id, subscription}`. */
+export const missedFlows = (subscriptions, source) =>
+  subscriptions
+    .flatMap(({ incidents = [] }) => incidents)
+    .filter(incident => incident.source === source)
+    .flatMap(({ flows, subscription }) => flows.map(({ flow_id }) => ({ flow_id, subscription })));
+
+/** Nothing if no flow fails, or the consumer runs release 0.4, whose errors have no summary. */
+async function errorsOf({ name, last_error: last }) {
+  if (last?.summary === undefined) return undefined;
+  if (errors?.name !== name || performance.now() > errors.until) {
+    const start = performance.now();
+    const groups = await get(`api/consumer/subscriptions/${encodeURIComponent(name)}/errors`).catch(
+      trouble => ({ items: [], trouble: trouble.message }),
+    );
+    const now = performance.now();
+    errors = { name, groups, until: now + Math.max(REUSE_MS, (now - start) * ERRORS_REUSE_FACTOR) };
+  }
+  return errors.groups;
 }
 
 /** Pauses and resumes are stored with the first source, retries and skips with their flow's. */
@@ -52,6 +80,7 @@ function list() {
     const entry = { until: Infinity };
     let reuse = REUSE_MS;
     entry.items = get('api/consumer/subscriptions')
+      .then(sample)
       .then(({ items }) => (items.some(({ missed }) => missed) ? withIncidents(items) : items))
       .catch(trouble => {
         // An older consumer does not have the route.

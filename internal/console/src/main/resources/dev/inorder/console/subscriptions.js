@@ -1,8 +1,11 @@
 // Subscriptions in the overview, their misses and failing flows, and their progress on a flow's page.
-import { changed, link } from './address.js';
+import { changed, link, read } from './address.js';
+import { cellRows, handlerRow } from './cells.js';
 import { answer, answerOf, button } from './doing.js';
 import { byId, el, list, say, table } from './dom.js';
+import { retryMany, showErrorGroups, stackTrace } from './error-groups.js';
 import { upstreamNamed } from './network.js';
+import { plotOf } from './plots.js';
 import { acknowledge, cancelReplay, pauseOrResume, replay, retryAndSkip } from './subscription-actions.js';
 import { ageOf, count, dayAndTime, plural, timeOfDay } from './words.js';
 
@@ -24,17 +27,35 @@ let opened;
 
 export function showSubscriptions({ items = [], own, failing } = {}) {
   byId('subscriptions').hidden = items.length === 0;
-  const rows = items.map(subscription => ({ subscription, own }));
+  const rows = items.map(({ arrived, ...subscription }) => ({ subscription, own }));
   list(byId('subscription-rows'), rows, ({ subscription }) => subscription.name, overviewRow);
   const results = [answerOf(RESULT)].filter(Boolean);
   list(byId('subscription-result'), results, () => 'result', () => answer(RESULT));
   byId('failing').hidden = !failing;
-  if (failing) showFailing(items.find(({ name }) => name === failing.name), failing.items, own);
+  if (failing) showFailing(items.find(({ name }) => name === failing.name), failing, own);
+  showElsewhere(items);
   if (failing && failing.name !== opened) byId('failing').scrollIntoView({ block: 'nearest' });
   opened = failing?.name;
 }
 
-function showFailing({ name, state, failing_flows: total }, failures, own) {
+/** A list of flows covers one source, and only some of its failing or missed flows. */
+function showElsewhere(subscriptions) {
+  const isWanted = ['attention', 'unhandled'].includes(read().show) || byId('flows').hidden;
+  const notes = subscriptions.flatMap(({ name, state, lag, failing_flows: failing, missed }) => {
+    const troubles = [
+      failing > 0 && plural(failing, 'failing flow'),
+      missed > 0 && plural(missed, 'missed event'),
+      state !== 'active' && lag > 0 && `${plural(lag, 'event')} waiting while it is ${state}`,
+    ].filter(Boolean);
+    return isWanted && troubles.length > 0 ? [{ name, text: troubles.join(', ') }] : [];
+  });
+  const note = ({ name, text }) =>
+    el('li', el('a', { href: changed({ subscription: name }) }, `Subscription ${name} needs attention: ${text}.`));
+  list(byId('elsewhere'), notes, ({ name }) => name, note);
+}
+
+function showFailing({ name, state, failing_flows: total }, { items: failures, errors }, own) {
+  showErrorGroups({ name, state }, errors, RESULT);
   say(byId('failing-title'), `Failing flows of ${name}`);
   byId('failing-close').href = changed({ subscription: '' });
   const rows = failures.map(failure => ({ subscription: { name, state }, failure, own }));
@@ -45,10 +66,10 @@ function showFailing({ name, state, failing_flows: total }, failures, own) {
   say(byId('failing-note'), rows.length === 0 ? 'No flow is failing.' : more);
 }
 
-/** The table for a flow's page. */
-export function subscriptionProgress(id, subscriptions) {
+/** The table for a flow's page. With the last applied seq, each row has cells. */
+export function subscriptionProgress(id, subscriptions, applied) {
   const headings = ['subscription', 'progress', 'status', 'oldest unhandled', 'actions'];
-  const rows = subscriptions.map(subscription => progressRow(id, subscription));
+  const rows = subscriptions.map(subscription => progressRow(id, subscription, applied));
   return table(headings, rows, 'listing subscriptions');
 }
 
@@ -61,12 +82,16 @@ function overviewRow({ subscription, own }) {
   // An older consumer has neither the count nor the replay route.
   const acts = [
     pauseOrResume,
+    last?.summary !== undefined && retryMany,
     missed !== undefined && replay,
     subscription.to_replay > 0 && cancelReplay,
     missed > 0 && acknowledge,
   ];
   return row(subscription, {
-    progress: el('small', subscription.kafka ? kafka(subscription) : (subscription.webhook?.url ?? 'SQL')),
+    progress: [
+      el('small', subscription.kafka ? kafka(subscription) : (subscription.webhook?.url ?? 'SQL')),
+      plotOf(name),
+    ],
     status: last && [
       el('a', { href: changed({ subscription: name }) }, plural(failing, 'failing flow')),
       el('p', 'Last: ', flowName(last, own), `, ${attempts(last)}`),
@@ -90,11 +115,14 @@ function incident({ source, cause, at, events, upper_bound: isUpperBound, flows 
   );
 }
 
-function progressRow(id, subscription) {
+function progressRow(id, subscription, applied) {
   const { handled_seq: seq, last_error: last } = subscription;
   return row(subscription, {
-    progress: el('small', seq > 0 ? `last handled: event ${seq}` : 'nothing handled'),
-    status: last && [el('p', attempts(last)), error(last)],
+    progress: [
+      el('p', el('small', seq > 0 ? `last handled: event ${seq}` : 'nothing handled')),
+      applied > 0 ? cellRows([handlerRow(subscription, applied)]) : '',
+    ],
+    status: last && [el('p', attempts(last)), stackTrace(last.error)],
     misses: el('a', { href: '#' }, 'Replay or acknowledge the missed events in the overview'),
     buttons: last && retryAndSkip(subscription, last).map(act => button(id, act)),
   });
@@ -152,4 +180,4 @@ function flowName({ flow_id: id, source }, own) {
 const attempts = ({ seq, attempts, at }) =>
   `event ${seq} failed ${plural(attempts, 'time')}, last at ${timeOfDay(at)} UTC`;
 
-const error = ({ error }) => el('p', { class: 'error' }, error);
+const error = ({ summary, error }) => el('p', { class: 'error' }, summary ?? error);

@@ -1,12 +1,11 @@
 // The numbers at the top. Each that has a filter is a link to the flows that it counts.
 import { changed, read } from './address.js';
 import { byId, el, list } from './dom.js';
-import { hasRelay, upstreamNamed } from './network.js';
+import { UNHANDLED_COUNTED_UP_TO, hasRelay, network, upstreamNamed } from './network.js';
 import { ageOf, count, now } from './words.js';
 
 const UNKNOWN = '–';
 const LONG_UNSENT_MS = 60_000;
-const UNHANDLED_COUNTED_UP_TO = 500;
 
 /**
  * Shows what the two sides last said of themselves; either may never have answered.
@@ -17,11 +16,20 @@ export function showTiles(producer, consumer, subscriptions = []) {
   const { source, show: current } = read();
   const own = hasRelay() ? pipeTiles : feedTiles;
   const tiles = source ? sourceTiles(upstreamNamed(source), consumer) : own(producer, consumer);
-  const missed = subscriptions.reduce((sum, { missed = 0 }) => sum + missed, 0);
-  if (missed > 0) tiles.push({ name: 'missed', note: 'by subscriptions', ...stalled(false, missed) });
-  const shown = tiles.map(tile => ({ ...tile, isCurrent: tile.show === current }));
+  tiles.push(...subscriptionTiles(subscriptions));
+  const shown = tiles.map(tile => ({ ...tile, isCurrent: tile.show && tile.show === current }));
   list(byId('tiles'), shown, ({ name }) => name, draw);
   return tiles.some(({ level }) => level);
+}
+
+/** These count the flows of all sources exactly, and lead to the subscription that has the most. */
+function subscriptionTiles(subscriptions) {
+  const tile = (name, member, note) => {
+    const total = subscriptions.reduce((sum, each) => sum + (each[member] ?? 0), 0);
+    const [worst] = subscriptions.toSorted((a, b) => b[member] - a[member]);
+    return total > 0 ? [{ name, note, subscription: worst.name, ...stalled(false, total) }] : [];
+  };
+  return [...tile('failing', 'failing_flows', 'flows in subscriptions'), ...tile('missed', 'missed', 'by subscriptions')];
 }
 
 const number = (value, upTo) => (value === undefined ? UNKNOWN : count(value, upTo));
@@ -51,13 +59,15 @@ const committed = producer => ({
 function feedTiles(producer) {
   const { events = {}, flows, counted_up_to: most } = producer ?? {};
   const note = 'at readers';
+  // Without readers, their zeros would pass for those of this service.
+  if (network.readers.items.length === 0) return [committed(producer)];
   return [
     committed(producer),
     { name: 'unread', show: 'to_send', value: number(events.to_send), note: 'slowest reader' },
     oldest('oldest unread', 'to_send', producer, events.oldest_to_send),
     { name: 'gaps', note, ...stalled('gap', flows?.gap, most) },
     { name: 'blocked or parked', note, ...stalled('blocked', flows?.blocked, most) },
-    { name: 'unhandled', note, ...stalled('unhandled', flows && (flows.unhandled ?? 0), most) },
+    { name: 'unhandled', note, ...stalled('unhandled', flows && (flows.unhandled ?? 0), UNHANDLED_COUNTED_UP_TO) },
   ];
 }
 
@@ -104,8 +114,9 @@ function pipeTiles(producer, consumer) {
   return tiles;
 }
 
-function draw({ name, show, value, note, since, level, isCurrent }) {
-  const link = { href: show && changed({ show }), class: level, 'aria-current': isCurrent && 'true' };
+function draw({ name, show, subscription, value, note, since, level, isCurrent }) {
+  const href = (show && changed({ show })) || (subscription && changed({ subscription }));
+  const link = { href, class: level, 'aria-current': isCurrent && 'true' };
   const figure = el('strong', since ? ageOf(since) : value);
   return el('li', el('a', link, el('span', name), figure, el('small', note || '')));
 }

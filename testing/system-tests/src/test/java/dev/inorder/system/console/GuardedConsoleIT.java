@@ -2,15 +2,21 @@ package dev.inorder.system.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.inorder.fixtures.FreePort;
+import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.client.Service;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The console of programs with tokens: a browser asks for one, and it decides what can be done. */
 class GuardedConsoleIT extends BrowserTest {
   private static final String READER = "reader-0123456789abcdef";
   private static final String RELAY = "relay-0123456789abcdef";
-  private static final String TOKENS = "read:" + READER + ",relay:" + RELAY;
+  private static final String OPERATOR = "operator-0123456789abcdef";
+  private static final String TOKENS =
+      "read:" + READER + ",relay:" + RELAY + ",operate:" + OPERATOR;
 
   private static final String ADVANCE =
       """
@@ -42,5 +48,19 @@ class GuardedConsoleIT extends BrowserTest {
     eventually(
         () -> assertThat(browser.text("#empty")).contains("No events have been committed yet"));
     assertThat(browser.number(ADVANCE)).isEqualTo(403);
+    awaitText("header", "read-only token");
+
+    var webhook =
+        "{\"webhook\":{\"url\":\"http://127.0.0.1:%d/\",\"secrets\":[\"whsec_%s\"]}}"
+            .formatted(FreePort.find(), "A".repeat(32));
+    var operator =
+        new Client(
+            consumer().url(),
+            Optional.empty(),
+            new ObjectMapper(),
+            request -> request.setRequestProperty("Authorization", "Bearer " + OPERATOR));
+    assertThat(operator.put("/subscriptions/mail", webhook).status()).isEqualTo(201);
+    awaitText("#subscription-rows", "mail");
+    assertThat(browser.has("#subscription-rows button")).isFalse();
   }
 }

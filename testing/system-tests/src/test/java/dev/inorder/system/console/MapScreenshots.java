@@ -28,6 +28,17 @@ class MapScreenshots extends NetworkPageTest {
   }
 
   @Test
+  void takeErrors() throws IOException {
+    var payments = failing(6_500, "  at Payments.onPlaced(Payments.java:31)");
+    browser.show(1280, 900, "light");
+    open(payments, "#subscription=charge");
+    awaitText("#error-groups", "6,497 flows");
+    awaitText(".plots", "rate");
+    browser.number("(scrollTo(0, 0), 0)");
+    Files.write(StackTest.HOME.resolve("docs/images/console-errors.png"), browser.picture());
+  }
+
+  @Test
   void take() throws IOException {
     var orders = node("orders");
     var payments = node("payments", upstream("orders", orders.producer()), brokenUpstream("stock"));

@@ -1,16 +1,20 @@
 package dev.inorder.system.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.system.api.ServedNode;
+import dev.inorder.system.experiment.Tables;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,6 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class NetworkPageTest extends PageTest {
   static final String MARKUP = "<img src=x onerror=alert(1)>";
   static final String EMPTY = "{}";
+  static final String SIGNED = "{\"actor\":\"anna\",\"reason\":\"test\"}";
+  private static final String PLACE =
+      "{\"flow_id\":\"order:%d\",\"event_id\":\"e%<d\",\"expected_seq\":0,\"kind\":\"order.placed\",\"schema\":1,\"payload\":{}}";
 
   /** The webhook fails for a request that contains one of these. */
   final Set<String> refused = ConcurrentHashMap.newKeySet();
@@ -88,13 +96,50 @@ abstract class NetworkPageTest extends PageTest {
     return "  %s: { url: '%s', from: beginning }\n".formatted(name, otherUrl());
   }
 
-  void subscribe(ServedNode node, String name) {
+  void subscribe(ServedNode node, String name, String... kinds) {
     var definition =
         """
-        {"from":"beginning","webhook":{"url":"%s/hook","secrets":["whsec_%s"]}}\
+        {"from":"beginning","kinds":["%s"],"webhook":{"url":"%s/hook","secrets":["whsec_%s"]}}\
         """
-            .formatted(otherUrl(), "A".repeat(32));
-    assertThat(node.consumer().put("/subscriptions/" + name, definition).status()).isEqualTo(201);
+            .formatted(
+                kinds.length == 0 ? "*" : String.join("\",\"", kinds), otherUrl(), "A".repeat(32));
+    assertThat(node.consumer().put("/subscriptions/" + name, definition).status()).isIn(200, 201);
+  }
+
+  /** A reader whose flows all wait for a retry. The error of all but three ends with this line. */
+  ServedNode failing(int flows, String frame) throws IOException {
+    var orders = node("orders");
+    var payments = node("payments", upstream("orders", orders.producer()));
+    subscribe(payments, "charge");
+    payments.consumer().post("/subscriptions/charge/pause", SIGNED);
+    for (int first = 0; first < flows; first += 500) {
+      var batch =
+          IntStream.range(first, first + 500)
+              .mapToObj(PLACE::formatted)
+              .collect(joining(",", "{\"advances\":[", "]}"));
+      assertThat(orders.producer().post("/flows/advance", batch).status()).isEqualTo(200);
+    }
+    var inbox = new Tables(folder.resolve("payments/data/payments/consumer.db.orders"));
+    eventually(() -> assertThat(inbox.rows("SELECT 1 FROM subscription_event")).hasSize(flows));
+    failForAnHour(inbox, frame);
+    payments.consumer().post("/subscriptions/charge/resume", SIGNED);
+    return payments;
+  }
+
+  private static void failForAnHour(Tables inbox, String frame) {
+    try (var connection = DriverManager.getConnection(inbox.url());
+        var statement = connection.createStatement()) {
+      statement.execute("PRAGMA busy_timeout = 120000");
+      statement.execute(
+          """
+          UPDATE subscription_event SET ready = 0, attempts = 9, failed_at = %d, retry_at = %<d + 3600000,
+            error = CASE WHEN flow_id IN ('order:1', 'order:2', 'order:3') THEN 'no such card'
+              ELSE 'ConnectException: the bank is down for ' || flow_id || char(10) || '  at Bank.charge(Bank.java:12)' || char(10) || '%s' END
+          """
+              .formatted(System.currentTimeMillis(), frame));
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   /** Adds a reader that fetches once and never again. */

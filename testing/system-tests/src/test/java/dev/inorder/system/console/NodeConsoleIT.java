@@ -63,7 +63,7 @@ class NodeConsoleIT extends NetworkPageTest {
     assertThat(browser.has("main img")).isFalse();
     assertThatAllCanUseItOnAnyScreen();
     act("#flow .subscriptions", "skip", "not needed");
-    awaitText("#flow", "applied and handled", "tester skip event 2 for charge: not needed");
+    awaitText("#flow", "charge: 1 event skipped", "tester skip event 2 for charge: not needed");
     assertThat(browser.complaints()).isEmpty();
   }
 
