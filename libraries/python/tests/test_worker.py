@@ -120,6 +120,16 @@ def test_event_fails_unless_its_handler_finishes_in_the_transaction(worker, appe
         assert fails_with(message)
 
 
+def test_stored_error_has_its_stack_trace_below_the_first_line(worker, append, name, fails_with):
+    def call_the_bank():
+        raise ConnectionError("the bank\nis down")
+
+    worker.on(f"job.{name}.a")(lambda event: call_the_bank())
+    append("a")
+    with worker:
+        assert fails_with(r"ConnectionError: the bank is down\n  at call_the_bank (")
+
+
 def test_wildcard_handler_does_not_get_an_erasure(worker, append, db, name, consumer, fails_with):
     consumer.put(f"/subscriptions/{name}", json={"kinds": ["job.@erased"]}).raise_for_status()
     worker.on("*", "job.*")(lambda event: None)

@@ -64,6 +64,16 @@ for (const [message, handler] of Object.entries({
   });
 }
 
+test('a stored error has its stack trace below the first line', async t => {
+  const { name, worker, add, runUntil, failed } = setUp(t);
+  function callTheBank() {
+    throw new Error('the bank\nis down');
+  }
+  worker.on(`job.${name}.a`, async () => callTheBank());
+  await add('a');
+  await runUntil(() => failed(String.raw`Error: the bank is down\n  at callTheBank (`));
+});
+
 test('the worker subscribes again after its idle connections were replaced', async t => {
   const name = newName(t);
   const worker = new Worker({ connectionString: DATABASE_URL, application_name: name }, name, { log: () => undefined });

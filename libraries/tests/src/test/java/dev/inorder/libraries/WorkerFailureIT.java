@@ -58,7 +58,7 @@ class WorkerFailureIT extends WorkerFixture {
               throw new SQLException("another database is down", "08006");
             }),
         failure(
-            "always conflicts",
+            "always conflicts\n  at " + WorkerFailureIT.class.getName(),
             (connection, event) -> {
               throw new SQLException("always conflicts", "40001");
             }));

@@ -78,7 +78,11 @@ class WebhookTest extends SubscriptionFixture {
     assertThat(consumer.get("/projection/A").body().path("subscriptions"))
         .isEqualTo(
             Reply.parse(
-                "[{\"name\":\"mail\",\"state\":\"active\",\"lag\":0,\"missed\":0,\"handled_seq\":3}]"));
+                """
+                [{"name":"mail","state":"active","lag":0,"missed":0,"handled_seq":3,"states":[
+                  {"first_seq":1,"last_seq":1,"state":"handled"},{"first_seq":2,"last_seq":2,"state":"unwanted"},
+                  {"first_seq":3,"last_seq":3,"state":"handled"}]}]
+                """));
     assertThat(consumer.get("/projection/B").body().has("subscriptions")).isFalse();
   }
 
