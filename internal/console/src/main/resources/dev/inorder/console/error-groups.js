@@ -14,8 +14,8 @@ export function showErrorGroups(subscription, errors, result) {
   const groups = errors?.items ?? [];
   examples = new Map(groups.map(({ group, latest }) => [group, examples.get(group) ?? latest[0]]));
   const { name, state } = subscription;
-  const parts = groups.flatMap(({ latest, ...group }) => [
-    { key: group.group, group, subscription: { name, state } },
+  const parts = groups.flatMap(group => [
+    { key: group.group, group: { ...group, latest: undefined }, subscription: { name, state } },
     { key: `${group.group} example`, example: examples.get(group.group) },
   ]);
   const draw = part => (part.example ? example(part.example) : heading(part, result));

@@ -38,6 +38,7 @@ function readerRow(reader, committed) {
   function stateOf(seq) {
     if (seq === stalled?.seq) return stalled.cause === 'gap' ? 'missing' : 'stopped';
     if (acknowledged.includes(seq)) return 'acknowledged';
+    if (stalled?.cause === 'unhandled' && seq > stalled.seq && seq <= accepted) return 'waiting';
     if (seq <= applied) return voided.includes(seq) ? 'voided' : 'done';
     return seq <= accepted ? 'waiting' : 'yet';
   }
@@ -76,7 +77,7 @@ export function readerProgress(flow) {
       el(
         'td',
         { class: 'why' },
-        stalled ? stallText(stalled) : applied >= flow.seq ? 'up to date' : 'behind',
+        stalled ? stallText(stalled) : applied >= flow.seq ? 'has applied all' : 'behind',
       ),
       el('td', { class: 'for' }, stalled && ageOf(stalled.since)),
     ),

@@ -5,12 +5,12 @@ import { baseSeq, deleted, erase, isErasable, stateOf } from './deletion.js';
 import { answer, answerOf, button } from './doing.js';
 import { byId, el, list } from './dom.js';
 import { readerProgress } from './feed-flows.js';
-import { actionsOf, one, progressOf, statusOf } from './flows.js';
+import { actionsOf, handlerNotes, isAwaitingHandler, one, progressOf, received, statusOf, withProjection } from './flows.js';
 import { moments } from './axis.js';
 import { diagram } from './diagram.js';
 import { withEarlyEvents } from './early.js';
 import { formatted } from './json.js';
-import { hasRelay } from './network.js';
+import { hasRelay, ownFeed } from './network.js';
 import { PAGE, firstShown, pager } from './pager.js';
 import { evictions, ownSteps, steps } from './steps.js';
 import { subscriptionProgress } from './subscriptions.js';
@@ -39,6 +39,7 @@ export async function everything(id) {
     redeliveries: items('producer/acts', { flow_id: id }, MOST_ACTS),
     // Without a relay, a flow of this ID in the consumer is another service's.
     ...(hasRelay() && atConsumer(id, flow, page)),
+    ...(ownFeed() && { inOwnFeed: received(id) }),
   };
   const before = seen.id === id && seen.from === from ? seen : {};
   const answers = Object.entries(asked).map(async ([name, answer]) => [
@@ -93,7 +94,7 @@ export function showFlow(all, schemas, types) {
 
 function draw(all, schemas, definition) {
   const { id, flow, from, projection } = all;
-  const missedBy = projection?.subscriptions?.filter(({ missed }) => missed > 0).map(({ name }) => name);
+  const here = projection ?? all.inOwnFeed;
   return el(
     'div',
     el(
@@ -103,13 +104,12 @@ function draw(all, schemas, definition) {
       isErasable(flow) ? button(id, erase(flow)) : '',
     ),
     el('h2', { class: 'id' }, id),
-    flow ? standing({ ...flow, missedBy }, schemas) : el('p', flow === null ? NO_STEP : 'Could not load this flow.'),
+    flow ? standing(withProjection(flow, here), schemas) : el('p', flow === null ? NO_STEP : 'Could not load this flow.'),
     consumersViolation(flow, projection),
     answer(id),
     deleted({ producer: flow, consumer: projection }),
     flow?.readers?.length > 0 ? part('Readers', readerProgress(flow)) : '',
-    projection?.subscriptions &&
-      part('Subscriptions', subscriptionProgress(id, projection.subscriptions, projection.last_seq)),
+    here?.subscriptions && part('Subscriptions', subscriptionProgress(id, here.subscriptions, here.last_seq)),
     el(
       'div',
       { class: 'two' },
@@ -177,8 +177,9 @@ function standing(flow, schemas) {
         word === 'at rest' ? stateOf(flow) : `${word}: ${where}`,
         since,
       ),
+      handlerNotes(flow),
       el('p', el('strong', explain.why), tried, refused),
-      explain.holder === 'nobody'
+      explain.holder === 'nobody' || isAwaitingHandler(flow)
         ? ''
         : el('p', { class: 'moved-by' }, explain.moved_by, el('br'), 'Then: ', explain.then),
     ),

@@ -1,13 +1,14 @@
 // The list of flows: what needs a look first, and what can be done about it.
 import { changed, isIdPrefix, link, read } from './address.js';
-import { get } from './api.js';
+import { get, items } from './api.js';
 import { curl } from './ask.js';
-import { cells, legend, nextAfter } from './cells.js';
+import { cellRows, cells, handlerRow, legend, nextAfter } from './cells.js';
 import { stateOf } from './deletion.js';
 import { answer, answered, answerOf, buttons } from './doing.js';
 import { byId, command, el, list, say } from './dom.js';
 import { feedCells, feedStatus, readerCells, readerStatus } from './feed-flows.js';
-import { hasRelay, network } from './network.js';
+import { hasRelay, ownFeed } from './network.js';
+import { exceptions, holds } from './source-status.js';
 import { missedFlows } from './subscription-data.js';
 import { ageOf, count } from './words.js';
 
@@ -50,30 +51,56 @@ export async function overview() {
 }
 
 /** The flows of an overview, behind those of which an answer is shown. */
-export async function withAnswered({ items }) {
+export async function withAnswered({ items: listed }) {
   const ids = answered();
   const first = await Promise.all(
     // The producer may have nothing of a flow for which something was done at the consumer.
-    ids.map(id => items.find(flow => flow.flow_id === id) ?? one(id).catch(() => undefined)),
+    ids.map(id => listed.find(flow => flow.flow_id === id) ?? one(id).catch(() => undefined)),
   );
-  return [...first.filter(Boolean), ...items.filter(flow => !ids.includes(flow.flow_id))];
+  return [...first.filter(Boolean), ...listed.filter(flow => !ids.includes(flow.flow_id))];
 }
 
-/** Marks the flows that have misses here, and adds them to a list that should have them. The producer knows of none. */
-export async function withMisses(flows, { items, own }) {
+/** The projection of one of the producer's flows at this consumer, if that gets them. */
+export async function received(id) {
+  if (!hasRelay() && !ownFeed()) return undefined;
+  const filter = { flow_id: id, with: 'subscriptions', ...(ownFeed() && { source: ownFeed() }) };
+  return (await items('consumer/projection', filter, 1))[0];
+}
+
+/**
+ * The producer knows of no miss or skip, and of only some failures. While there are any, each flow gets
+ * its projection as `here`, and the flows with misses are added to those that need attention.
+ */
+export async function withHandlers(flows, { items: subscriptions, own }) {
+  const isTroubled = each => each.failing_flows + each.missed > 0 || each.skipped > 0 || each.state !== 'active';
+  if (!subscriptions.some(isTroubled)) return flows;
   const { starts_with: prefix = '', type } = read();
-  const source = hasRelay() ? own : (network.upstreams.items.find(({ url }) => !url)?.name ?? null);
-  const misses = Map.groupBy(missedFlows(items, source), miss => miss.flow_id);
+  const missed = missedFlows(subscriptions, hasRelay() ? own : (ownFeed() ?? null)).map(miss => miss.flow_id);
   const isAbsent = id => id.startsWith(prefix) && !flows.some(flow => flow.flow_id === id);
-  const absent = chosen() === 'attention' ? [...misses.keys()].filter(isAbsent) : [];
+  const absent = chosen() === 'attention' ? [...new Set(missed)].filter(isAbsent) : [];
   const added = await Promise.all(
     absent.slice(0, Math.max(0, listLimit() - flows.length)).map(id => one(id).catch(() => undefined)),
   );
-  return [...flows, ...added.filter(flow => flow && (!type || flow.type === type))].map(flow => ({
-    ...flow,
-    missedBy: misses.get(flow.flow_id)?.map(({ subscription }) => subscription),
-  }));
+  const all = [...flows, ...added.filter(flow => flow && (!type || flow.type === type))];
+  return Promise.all(
+    all.map(async flow => withProjection(flow, await received(flow.flow_id).catch(() => undefined))),
+  );
 }
+
+export const withProjection = (flow, { subscriptions = [], last_seq: applied } = {}) => ({
+  ...flow,
+  here: { subscriptions, applied },
+});
+
+/** What keeps this consumer's subscriptions from a flow, unless the producer's explanation has a cause. */
+const handlerHolds = flow =>
+  deliveryStatus(flow).word === 'at rest' ? holds({ subscriptions: flow.here?.subscriptions }) : [];
+
+/** What the producer's explanation lacks. */
+export const handlerNotes = flow =>
+  [...handlerHolds(flow).map(({ why }) => why), ...exceptions(flow.here?.subscriptions)].map(text => el('p', text));
+
+export const isAwaitingHandler = flow => handlerHolds(flow).length > 0;
 
 /** One flow, as it stands in an overview. */
 export async function one(id) {
@@ -104,9 +131,8 @@ export function showList(title, rows, { row, whenEmpty, emptyKey = {}, more }) {
 /** `{word, where}`. Beside a relay, the readers decide only when the relay's consumer has it all. */
 export function statusOf(flow) {
   const status = deliveryStatus(flow);
-  if (status.word === 'at rest' && flow.missedBy?.length > 0) {
-    return { word: 'missed', where: `by ${[...new Set(flow.missedBy)].join(', ')}` };
-  }
+  const [hold] = handlerHolds(flow);
+  if (hold) return { word: hold.word, where: hold.seq ? `event ${count(hold.seq)}` : 'in a subscription' };
   const isErasing = flow.erasure === 'erasing' && !STALLS.includes(status.word);
   return isErasing ? { word: 'erasing', where: `event ${count(flow.seq)} is its erasure` } : status;
 }
@@ -162,18 +188,22 @@ function row({ flow, schemas }) {
       el('span', { class: 'look' }, isAtRest ? stateOf(flow) : word),
       isAtRest ? '' : el('small', place),
     ),
-    el('td', progressOf(flow)),
+    el('td', progressOf(flow), el('div', handlerCells(flow))),
     el(
       'td',
       { class: 'why' },
+      handlerNotes(flow),
       el('p', explain.why),
-      isAtRest ? undefined : el('p', { class: 'moved-by' }, explain.moved_by),
+      isAtRest || isAwaitingHandler(flow) ? undefined : el('p', { class: 'moved-by' }, explain.moved_by),
       answer(id),
     ),
     el('td', { class: 'for' }, explain.since ? ageOf(explain.since) : ''),
     el('td', { class: 'acts' }, actionsOf(flow, schemas)),
   );
 }
+
+const handlerCells = ({ here }) =>
+  here?.subscriptions.length > 0 ? cellRows(here.subscriptions.map(each => handlerRow(each, here.applied))) : '';
 
 function empty({ isNew, show, beginning, type }) {
   // The first step is the built-in flow's, which no reader gets.

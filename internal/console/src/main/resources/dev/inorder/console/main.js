@@ -9,7 +9,7 @@ import { withEarlyEvents } from './early.js';
 import { escaped } from './escape.js';
 import { showChoice } from './find.js';
 import { everything, showFlow } from './flow.js';
-import { overview, showFlows, withAnswered, withMisses } from './flows.js';
+import { overview, showFlows, withAnswered, withHandlers } from './flows.js';
 import { showAsOf, showPrograms } from './head.js';
 import { follow } from './live.js';
 import { showMap } from './map.js';
@@ -62,7 +62,7 @@ function ofProducer() {
   const handlers = subscriptions();
   // The producer's flows are shown even while the consumer is down.
   const flows = Promise.all([asked.producer.then(withAnswered), handlers.catch(() => ({ items: [] }))]).then(
-    ([own, known]) => withMisses(own, known),
+    ([own, known]) => withHandlers(own, known),
   );
   return {
     ...asked,

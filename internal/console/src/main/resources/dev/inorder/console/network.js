@@ -43,6 +43,9 @@ export const hasMap = () =>
 
 export const upstreamNamed = name => network.upstreams.items.find(item => item.name === name);
 
+/** The name under which a node reads its own feed, if it does. */
+export const ownFeed = () => (hasRelay() ? undefined : network.upstreams.items.find(({ url }) => !url)?.name);
+
 const isLagging = reader => reader.lag > 0 && reader.oldest_unread_seconds > LAGGING_SECONDS;
 
 const stopped = (word, more) => ({ level: 'blocked', word, ...more });

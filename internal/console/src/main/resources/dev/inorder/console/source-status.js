@@ -67,19 +67,22 @@ const EXCEPTIONS = {
   unwanted: 'not wanted',
 };
 
-/** What is true of a flow that nothing holds. It is called handled only if every event is. */
-export function atRest({ erasure, subscriptions = [] }) {
-  if (erasure) return 'The flow is erased, and its payloads are deleted here.';
-  const exceptions = subscriptions.flatMap(({ name, states = [] }) =>
+/** A sentence for each subscription and way in which it has passed events without handling them. */
+export const exceptions = (subscriptions = []) =>
+  subscriptions.flatMap(({ name, states = [] }) =>
     Object.entries(EXCEPTIONS).flatMap(([word, text]) => {
       const ranges = states.filter(({ state }) => state === word);
       const events = ranges.reduce((sum, range) => sum + range.last_seq - range.first_seq + 1, 0);
-      return events > 0 ? [` ${name}: ${plural(events, 'event')} ${text}.`] : [];
+      return events > 0 ? [`${name}: ${plural(events, 'event')} ${text}.`] : [];
     }),
   );
+
+/** What is true of a flow that nothing holds. It is called handled only if every event is. */
+export function atRest({ erasure, subscriptions = [] }) {
+  if (erasure) return 'The flow is erased, and its payloads are deleted here.';
   const isHandled = ({ states }) => states?.every(({ state }) => state === 'handled');
   const andHandled = subscriptions.length > 0 && subscriptions.every(isHandled) ? ' and handled' : '';
-  return `All accepted events are applied${andHandled}.${exceptions.join('')}`;
+  return [`All accepted events are applied${andHandled}.`, ...exceptions(subscriptions)].join(' ');
 }
 
 /** A row of cells for what is applied, and one for each subscription. */

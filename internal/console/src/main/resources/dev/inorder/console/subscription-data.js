@@ -42,12 +42,12 @@ export async function subscriptions() {
   };
 }
 
-/** The listed flows of one source that have misses, as `{flow_id, subscription}`. */
+/** The listed flows of one source that have misses, as `{flow_id}`. */
 export const missedFlows = (subscriptions, source) =>
   subscriptions
     .flatMap(({ incidents = [] }) => incidents)
     .filter(incident => incident.source === source)
-    .flatMap(({ flows, subscription }) => flows.map(({ flow_id }) => ({ flow_id, subscription })));
+    .flatMap(({ flows }) => flows);
 
 /** Nothing if no flow fails, or the consumer runs release 0.4, whose errors have no summary. */
 async function errorsOf({ name, last_error: last }) {

@@ -27,7 +27,7 @@ let opened;
 
 export function showSubscriptions({ items = [], own, failing } = {}) {
   byId('subscriptions').hidden = items.length === 0;
-  const rows = items.map(({ arrived, ...subscription }) => ({ subscription, own }));
+  const rows = items.map(each => ({ subscription: { ...each, arrived: undefined }, own }));
   list(byId('subscription-rows'), rows, ({ subscription }) => subscription.name, overviewRow);
   const results = [answerOf(RESULT)].filter(Boolean);
   list(byId('subscription-result'), results, () => 'result', () => answer(RESULT));

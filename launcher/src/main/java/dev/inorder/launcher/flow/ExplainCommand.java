@@ -1,5 +1,7 @@
 package dev.inorder.launcher.flow;
 
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.kit.text.Printable;
@@ -21,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -33,6 +36,9 @@ public @Command(
             + " happens next. Then show what each subscription has handled.",
     footer = {"", "Example: ./inorder explain A"}) final class ExplainCommand
     extends ClientCommand {
+  private static final Set<String> NOT_HANDLED =
+      Set.of("failing", "waiting", "missed", "skipped", "acknowledged", "unknown");
+
   @Parameters(paramLabel = "FLOW", description = "The flow id.")
   private String flow = "";
 
@@ -55,7 +61,7 @@ public @Command(
     } catch (CommandFailed e) {
       return print(ReceivedFlow.instead(e, servers, flow));
     }
-    output.print(lines(answer, servers, output.terminal()));
+    output.print(notHandled(answer).orElse(lines(answer, servers, output.terminal())));
     var readers =
         servers
             .producer()
@@ -69,6 +75,42 @@ public @Command(
     addConsumersView(answer, flow, servers, output);
     output.print(answer, List::of);
     return ExitCode.DONE.code();
+  }
+
+  /**
+   * The producer knows of no miss or skip, and of only some failures, so its flow may only seem
+   * done.
+   */
+  private Optional<List<String>> notHandled(JsonNode explanation) {
+    if (!Set.of("nobody", "caller").contains(explanation.path("holder").asText())) {
+      return Optional.empty();
+    }
+    try {
+      var names =
+          ownProjection(flow, servers).stream()
+              .flatMap(projection -> projection.path("subscriptions").valueStream())
+              .filter(each ->
+                  each.path("states").findValuesAsText("state").stream()
+                      .anyMatch(NOT_HANDLED::contains))
+              .map(each -> each.path("name").asText())
+              .collect(joining(", "));
+      return names.isEmpty()
+          ? Optional.empty()
+          : Optional.of(
+              List.of(
+                  "Every event is applied, but not every one is handled by %s.".formatted(names)));
+    } catch (CommandFailed e) {
+      return Optional.empty(); // The consumer's view warns of it.
+    }
+  }
+
+  /** Naming the source makes another producer's consumer refuse, and not show its own flow. */
+  private static Optional<JsonNode> ownProjection(String flow, Servers servers) {
+    return servers.ownSource().isEmpty() && servers.independentSources().isPresent()
+        ? Optional.empty()
+        : servers
+            .consumer()
+            .find(Query.of("/projection/", flow).with("source", servers.producerSource()));
   }
 
   private int print(ReceivedFlow received) {
@@ -85,13 +127,7 @@ public @Command(
       JsonNode response, String flow, Servers servers, Output output) {
     try {
       addOtherSources(flow, servers, output);
-      if (servers.ownSource().isEmpty() && servers.independentSources().isPresent()) {
-        return Optional.empty();
-      }
-      // Naming the source makes another producer's consumer refuse, and not show its own flow.
-      servers
-          .consumer()
-          .find(Query.of("/projection/", flow).with("source", servers.producerSource()))
+      ownProjection(flow, servers)
           .ifPresent(projection -> addProjection(response, projection, servers, output));
       return Optional.empty();
     } catch (CommandFailed e) {

@@ -151,7 +151,8 @@ record ManyFailures(SubscriptionClient client, Output output, String connection)
       lines.add("Counting stopped at its limit, so the group may have more flows.");
     }
     if (action.equals("skip") && isDryRun && result.path("flows").asLong() > 0) {
-      lines.add("To drop the failed event of each:");
+      lines.add("Each flow's later events then follow, so a replayed one would come after them.");
+      lines.add("Pause the subscription, and drop the failed event of each with:");
       lines.add(
           command(
               "skip",

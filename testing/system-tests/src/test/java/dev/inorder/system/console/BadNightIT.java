@@ -92,6 +92,27 @@ class BadNightIT extends NetworkPageTest {
     assertThat(browser.complaints()).isEmpty();
   }
 
+  @Test
+  void nodeThatHandlesItsOwnEventsShowsASkipOnItsFirstPage() throws IOException {
+    var shop = node("shop", "  shop: { from: beginning }\n");
+    subscribe(shop, "charge");
+    refused.add("order.placed");
+    shop.append("A", "placed", EMPTY);
+    shop.append("A", "paid", EMPTY);
+    open(shop, "");
+    awaitCells("A", "event 1: stalled, event 2: pending");
+
+    open(shop, "#flow=A");
+    act("#flow .subscriptions", "skip", "not needed");
+    awaitText("#flow .standing", "charge: 1 event skipped");
+    open(shop, "");
+    awaitCells("A", "event 1: skipped, event 2: done");
+    eventually(() ->
+        assertThat(run(shop, "explain A").ok())
+            .startsWith("Every event is applied, but not every one is handled by charge."));
+    assertThat(browser.complaints()).isEmpty();
+  }
+
   private void awaitCells(String flow, String cells) {
     eventually(() ->
         assertThat(browser.find(row(flow) + " [aria-label^=charge]").getAccessibleName())
