@@ -281,8 +281,8 @@ final class AdminLookups implements KafkaCluster {
         long start = requireNonNull(starts.get(end.getKey())).offset();
         var next = committed.get(end.getKey());
         // A reader whose offset is out of range may start again at the beginning.
-        boolean isInRange = next != null && next.offset() <= end.getValue().offset();
-        lag += end.getValue().offset() - Math.max(start, isInRange ? next.offset() : 0);
+        long read = next != null && next.offset() <= end.getValue().offset() ? next.offset() : 0;
+        lag += end.getValue().offset() - Math.max(start, read);
       }
       return lag;
     }

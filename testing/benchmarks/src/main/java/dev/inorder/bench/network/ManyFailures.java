@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * Counts the pages and rows that failing flows cost a reader, with few of them and with ten times
  * as many.
  */
+@SuppressWarnings("InlineFormatString") // SQL is kept in named constants.
 final class ManyFailures {
   private static final int FEW = 10_000;
   private static final int BATCH = 300;
