@@ -2,16 +2,13 @@ package dev.inorder.console;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.inorder.console.Backend.LocalBackend;
-import dev.inorder.event.Json;
 import dev.inorder.kit.http.PageFiles;
-import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.Route.Role;
 import dev.inorder.kit.service.Version;
 import dev.inorder.peer.ServiceClient.Contact;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 
 /** The page under {@code /console/}, and all that it asks for. */
@@ -49,7 +46,6 @@ public final class Console implements AutoCloseable {
         // First, since the files are asked for under any name.
         List.of(Route.get(Role.READ, "/console/events", wakeups::answer)),
         List.of(Route.get(Role.READ, "/console/api/host", ignored -> host())),
-        List.of(Route.get(Role.READ, "/console/api/access", this::access)),
         new PageFiles(Role.READ, "/dev/inorder/console", POLICY).routes(),
         Forwarding.toProducer(producer),
         Forwarding.toConsumer(consumer));
@@ -59,28 +55,6 @@ public final class Console implements AutoCloseable {
     return Response.json(
         200,
         JsonNodeFactory.instance.objectNode().put("host", host).put("version", Version.CURRENT));
-  }
-
-  /**
-   * Where the page's token may operate. A service that does not tell, like release 0.4, is left
-   * out.
-   */
-  private Response access(Request request) throws InterruptedException {
-    var body = JsonNodeFactory.instance.objectNode();
-    for (var service : Map.of("producer", producer, "consumer", consumer).entrySet()) {
-      service
-          .getValue()
-          .read("/access", Map.of(), request)
-          .ifPresent(access ->
-              body.put(service.getKey(), request.hasRole(Role.OPERATE) && mayOperate(access)));
-    }
-    return Response.json(200, body);
-  }
-
-  private static boolean mayOperate(Json access) {
-    return access instanceof Json.Members object
-        && object.members().get("roles") instanceof Json.Elements roles
-        && roles.elements().contains(new Json.Text(Role.OPERATE.word()));
   }
 
   /** Ends what pages wait for; they are not answered any more. */

@@ -16,6 +16,7 @@ record Forwarding(String service, Backend side) {
     var to = new Forwarding("producer", side);
     return List.of(
         to.get("/health/ready"),
+        to.get("/access"),
         to.get("/overview", "show", "type", "starts_with", "limit"),
         to.get("/epoch"),
         to.get("/flow-types"),
@@ -40,6 +41,7 @@ record Forwarding(String service, Backend side) {
     var shared =
         Stream.of(
             to.get("/health/ready"),
+            to.get("/access"),
             to.get("/sources"),
             to.get("/upstreams"),
             to.get("/subscriptions"),

@@ -4,7 +4,7 @@ import { byId } from './dom.js';
 
 const ASK_AGAIN_MS = 60_000;
 
-let access = {};
+const access = {};
 let askAt = 0;
 
 /** Only the first request is waited for, because a silent service takes seconds. */
@@ -12,14 +12,13 @@ export async function loadAccess() {
   if (performance.now() < askAt) return;
   const isFirst = askAt === 0;
   askAt = performance.now() + ASK_AGAIN_MS;
-  const asked = get('api/access').then(
-    found => {
-      access = { ...access, ...found };
-      byId('read-only').hidden = mayOperate('producer') || mayOperate('consumer');
-    },
-    () => undefined,
-  );
+  const asked = Promise.allSettled(['producer', 'consumer'].map(load));
   if (isFirst) await asked;
+}
+
+async function load(service) {
+  access[service] = (await get(`api/${service}/access`)).roles.includes('operate');
+  byId('read-only').hidden = mayOperate('producer') || mayOperate('consumer');
 }
 
 export const mayOperate = (service = 'consumer') => access[service] !== false;

@@ -52,9 +52,10 @@ class NodeConsoleIT extends NetworkPageTest {
     orders.append(MARKUP, "paid", EMPTY);
     awaitText(row("A"), "placed", "applied and handled");
     awaitText(row(MARKUP), "unhandled", "charge failed", "at event 2", "status 500: " + MARKUP);
-    assertThat(browser.find(row(MARKUP) + " [aria-label^=charge]").getAccessibleName())
-        .isEqualTo("charge: event 1: done, event 2: stalled");
-    assertThat(browser.text("#rows tr")).contains(MARKUP);
+    eventually(() ->
+        assertThat(browser.find(row(MARKUP) + " [aria-label^=charge]").getAccessibleName())
+            .isEqualTo("charge: event 1: done, event 2: stalled"));
+    awaitText("#rows tr", MARKUP);
     assertThatAllCanUseItOnAnyScreen();
 
     click(row(MARKUP) + " a");
