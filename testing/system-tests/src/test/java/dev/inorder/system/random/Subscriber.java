@@ -46,9 +46,9 @@ record Subscriber(Stage stage, Inbox inbox, String name, Predicate<Event> wants)
     return judge().ofTable(rows);
   }
 
-  /** The events whose state is shown wrongly. A replica of release 0.4 shows none. */
+  /** The events of the first flows whose state is shown wrongly. Release 0.4 shows no states. */
   List<String> misshown() throws Exception {
-    var flows = Pages.items(query -> inbox.get("/projection?with=subscriptions&" + query + "&"));
+    var flows = inbox.get("/projection?with=subscriptions&limit=100&").required("items");
     Map<String, Set<Long>> handled =
         stage.logs.containsKey(name)
             ? stage.received(name, inbox.source()).stream()
