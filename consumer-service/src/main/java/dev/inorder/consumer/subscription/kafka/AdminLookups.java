@@ -3,6 +3,7 @@ package dev.inorder.consumer.subscription.kafka;
 import static dev.inorder.kafka.Brokers.isCausedBy;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
 
 import dev.inorder.consumer.subscription.topic.KafkaCluster;
 import dev.inorder.consumer.subscription.topic.TopicIdentity;
@@ -13,9 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -37,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks the brokers with one admin client, which connects at the first request. Except for {@link
- * #isCompacted} and {@link #lag}, the permission to write to a topic is enough.
+ * #isCompacted} and {@link #lags}, the permission to write to a topic is enough.
  */
 final class AdminLookups implements KafkaCluster {
   private final Brokers brokers;
@@ -86,21 +90,22 @@ final class AdminLookups implements KafkaCluster {
   }
 
   @Override
-  public long lag(String group, String topic) {
+  public Map<String, Long> lags(String group, UnaryOperator<Set<String>> choose) {
+    var committed = offsetsOf(group);
+    Map<String, Long> lags = new TreeMap<>();
+    for (var topic :
+        choose.apply(committed.keySet().stream().map(TopicPartition::topic).collect(toSet()))) {
+      lags.put(topic, lag(committed, topic));
+    }
+    return lags;
+  }
+
+  private long lag(Map<TopicPartition, OffsetAndMetadata> committed, String topic) {
     var partitions =
         IntStream.range(0, describe(topic, Duration.ZERO).partitions())
             .mapToObj(number -> new TopicPartition(topic, number))
             .toList();
-    if (partitions.isEmpty()) {
-      return 0;
-    }
-    var committed = offsetsOf(group);
-    return ask(topic, open -> open.lag(committed, partitions));
-  }
-
-  @Override
-  public List<String> topicsOf(String group) {
-    return offsetsOf(group).keySet().stream().map(TopicPartition::topic).distinct().toList();
+    return partitions.isEmpty() ? 0 : ask(topic, open -> open.lag(committed, partitions));
   }
 
   private Map<TopicPartition, OffsetAndMetadata> offsetsOf(String group) {

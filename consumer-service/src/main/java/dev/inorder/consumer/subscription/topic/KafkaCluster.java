@@ -1,8 +1,10 @@
 package dev.inorder.consumer.subscription.topic;
 
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Asks the consumer's brokers about topics. No method creates one. */
 public interface KafkaCluster extends AutoCloseable {
@@ -24,19 +26,13 @@ public interface KafkaCluster extends AutoCloseable {
   boolean isCompacted(String topic);
 
   /**
-   * The topics in which a consumer group has committed offsets.
+   * How far a consumer group's committed offsets are from the end of each of some topics. A topic
+   * that does not exist counts as 0, and a partition without an offset in full.
    *
+   * @param choose gets the topics in which the group has offsets, and returns those to count
    * @throws LookupFailed if the brokers do not tell
    */
-  List<String> topicsOf(String group);
-
-  /**
-   * How far a consumer group's committed offsets are from the end of a topic, or 0 if that does not
-   * exist. A partition without an offset counts in full.
-   *
-   * @throws LookupFailed if the brokers do not tell
-   */
-  long lag(String group, String topic);
+  Map<String, Long> lags(String group, UnaryOperator<Set<String>> choose);
 
   /** Makes the next request start again from the configured address. */
   void reconnect();

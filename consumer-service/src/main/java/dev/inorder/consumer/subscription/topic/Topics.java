@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -227,13 +226,16 @@ public final class Topics implements AutoCloseable {
     var kafka = definition.kafka().orElseThrow();
     // These include the topics that release 0.4 has written to, and those that a restore has
     // forgotten.
-    var names = new TreeSet<>(brokers().topicsOf(group).stream().filter(kafka::covers).toList());
-    if (!names.isEmpty()) {
-      names.addAll(names(subscription, kafka, definition.kinds()));
-    }
-    Map<String, Long> lags = new TreeMap<>();
-    names.forEach(name -> lags.put(name, brokers().lag(group, name)));
-    return lags;
+    return brokers()
+        .lags(
+            group,
+            committed -> {
+              var names = new TreeSet<>(committed.stream().filter(kafka::covers).toList());
+              if (!names.isEmpty()) {
+                names.addAll(names(subscription, kafka, definition.kinds()));
+              }
+              return names;
+            });
   }
 
   private List<String> names(Subscription subscription, Kafka kafka, List<String> kinds) {
