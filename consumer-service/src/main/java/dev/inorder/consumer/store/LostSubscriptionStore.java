@@ -138,7 +138,7 @@ public record LostSubscriptionStore(Database first, Database source, Instant now
   }
 
   private Optional<Long> returnedAs(Snapshot first, Loss loss) {
-    long since = Elapsed.isInFuture(Instant.ofEpochMilli(loss.existedAt), now) ? 0 : loss.existedAt;
+    long since = Elapsed.epochIfInFuture(Instant.ofEpochMilli(loss.existedAt), now).toEpochMilli();
     return first.find(RETURNED, row -> row.integer(1), loss.name, since);
   }
 

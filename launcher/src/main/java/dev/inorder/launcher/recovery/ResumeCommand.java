@@ -8,6 +8,7 @@ import dev.inorder.launcher.client.ClientCommand;
 import dev.inorder.launcher.client.ClientCommand.ActorOption;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.SourceOption.Source;
+import dev.inorder.launcher.subscription.SubscriptionText;
 import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
 import dev.inorder.launcher.terminal.ExactJson;
@@ -234,7 +235,7 @@ public @Command(
               .get(new Query("/subscriptions"))
               .path("items")
               .valueStream()
-              .filter(each -> each.path("state").asText().equals("paused"))
+              .filter(SubscriptionText::isPaused)
               .map(each ->
                   Hint.of(
                           "Subscription %1$s stays paused (%2$s) until you run ./inorder subscriptions resume %1$s.")

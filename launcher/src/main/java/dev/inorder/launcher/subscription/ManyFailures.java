@@ -2,7 +2,6 @@ package dev.inorder.launcher.subscription;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.inorder.kit.text.Printable;
 import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
 import dev.inorder.launcher.terminal.Hint;
@@ -163,8 +162,8 @@ record ManyFailures(SubscriptionClient client, Output output, String connection)
   }
 
   private String command(String action, String options) {
-    var source = client.source().map(id -> " --source " + Printable.shellQuoted(id)).orElse("");
-    return Hint.command("subscriptions " + action, client.name(), options + source + connection);
+    var place = new SubscriptionText(output.terminal(), client.source(), connection).place();
+    return Hint.command("subscriptions " + action, client.name(), options + place);
   }
 
   private static String flows(JsonNode count, String adjective) {

@@ -298,7 +298,7 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
   }
 
   /** The options that lead a pasted command to this source. */
-  private String place() {
+  String place() {
     return source.map(id -> " --source " + Printable.shellQuoted(id)).orElse("") + connection;
   }
 
@@ -317,7 +317,7 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
     return failure.path("summary").asText(failure.path("error").asText());
   }
 
-  static boolean isPaused(JsonNode subscription) {
+  public static boolean isPaused(JsonNode subscription) {
     return subscription.path("state").asText().equals("paused");
   }
 

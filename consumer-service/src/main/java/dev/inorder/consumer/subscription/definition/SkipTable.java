@@ -147,9 +147,7 @@ public record SkipTable(Subscription subscription) {
 
   /** A creation that is dated in the future would hide the skips until then. */
   private long createdAt() {
-    return Elapsed.isInFuture(subscription.createdAt(), Instant.now())
-        ? 0
-        : subscription.createdAt().toEpochMilli();
+    return Elapsed.epochIfInFuture(subscription.createdAt(), Instant.now()).toEpochMilli();
   }
 
   private void setReplayed(Transaction tx, FlowId flow, long seq, Optional<Long> at) {

@@ -57,9 +57,10 @@ record SqlQueueFiller(
                 RestoredTypeTable.kindLostAfter(
                     tx,
                     subscription.id(),
-                    trusted(
+                    Elapsed.epochIfInFuture(
                         SubscriptionFeedTable.acknowledgedTo(tx, subscription.id())
-                            .orElse(subscription.createdAt()))));
+                            .orElse(subscription.createdAt()),
+                        now)));
     KindHistoryTable.put(
         tx,
         subscription.id(),
@@ -192,13 +193,6 @@ record SqlQueueFiller(
             && gone.erasedAt().isPresent()
             && lostAfter().filter(position -> position < gone.position()).isPresent()
         ? Instant.EPOCH
-        : trusted(subscription.createdAt());
-  }
-
-  /**
-   * A time in the future would excuse all that happens until then, so it counts as the earliest.
-   */
-  private Instant trusted(Instant stored) {
-    return Elapsed.isInFuture(stored, now) ? Instant.EPOCH : stored;
+        : Elapsed.epochIfInFuture(subscription.createdAt(), now);
   }
 }

@@ -40,6 +40,13 @@ public final class SteadyClock implements InstantSource {
       return stored.isAfter(now.plus(SKEW));
     }
 
+    /**
+     * A time in the future would excuse all that happens until then, so it counts as the earliest.
+     */
+    public static Instant epochIfInFuture(Instant stored, Instant now) {
+      return isInFuture(stored, now) ? Instant.EPOCH : stored;
+    }
+
     /** Whether more than a duration has passed, or the clock was set back by more than that. */
     public static boolean exceeds(Duration duration, Instant since, Instant now) {
       return Duration.between(since, now).abs().compareTo(duration) > 0;
