@@ -2,6 +2,7 @@ import base64
 import contextlib
 import hmac
 import json
+import os
 import re
 import sqlite3
 import time
@@ -117,7 +118,7 @@ def test_replayed_miss_is_handled_unless_the_event_was_and_no_history_precedes_i
 
 
 def test_event_from_before_a_rebuild_is_handled_once_more_as_history(receiver, db, tmp_path, name):
-    manual = (Path(__file__).parents[3] / "docs/develop/packages.md").read_text()
+    manual = (Path(os.environ["CHECKOUT"]) / "docs/develop/packages.md").read_text()
     mark = next(each for each in re.split("```(?:sql)?", manual) if "'outdated '" in each).replace("stock", name)
     events = []
     assert receiver(lambda event: None).receive(*signed(1))

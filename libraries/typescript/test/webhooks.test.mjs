@@ -75,7 +75,7 @@ for (const [place, store] of Object.entries({ 'a folder': folder, PostgreSQL: po
 
   test(`with ${place}, an event from before a rebuild is handled once more, as history`, async t => {
     const name = newName(t);
-    const manual = await readFile(new URL('../../../docs/develop/packages.md', import.meta.url), 'utf8');
+    const manual = await readFile(`${process.env.CHECKOUT}/docs/develop/packages.md`, 'utf8');
     const snippet = word => manual.split(/```\w*/).find(each => each.includes(word)).replaceAll('stock', name);
     const events = [];
     assert.ok(await receiver(name).receive(...signed(1)));

@@ -31,18 +31,23 @@ public final class RepeatRule {
    */
   public static List<Entry> processed(String url, List<Entry> beforeRebuild, List<Entry> log)
       throws IOException, SQLException {
-    var manual = Files.readString(StackTest.HOME.resolve("docs/develop/repeats.md"));
-    var snippets = manual.split("```(sql)?", -1);
     try (var connection = DriverManager.getConnection(url);
         var statement = connection.createStatement()) {
       connection.setAutoCommit(false);
       // The table is not analysed while it grows within this transaction.
       statement.execute("CREATE SCHEMA reader; SET search_path = reader; SET enable_seqscan = off");
-      statement.execute(snippets[1]);
+      statement.execute("CREATE TABLE stock ();" + snippets().getFirst());
       read(connection, beforeRebuild);
-      statement.execute("CREATE TABLE stock ();" + snippets[3].replaceAll("BEGIN;|COMMIT;", ""));
+      statement.execute(snippets().getLast().replaceAll("BEGIN;|COMMIT;", ""));
       return read(connection, log);
     }
+  }
+
+  /** The SQL that creates the rule, and that which empties the tables. */
+  static List<String> snippets() throws IOException {
+    var manual = Files.readString(StackTest.HOME.resolve("docs/develop/repeats.md"));
+    var parts = manual.split("```(sql)?", -1);
+    return List.of(parts[1], parts[3]);
   }
 
   private static List<Entry> read(Connection connection, List<Entry> log) throws SQLException {

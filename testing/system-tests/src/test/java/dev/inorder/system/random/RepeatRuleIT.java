@@ -38,6 +38,7 @@ class RepeatRuleIT {
     REPLAY_MISS_AGAIN_AFTER_RESTORE(Shop::replayMissAgainAfterRestore),
     RESTORE_QUEUED_REPLAY(Shop::restoreQueuedReplay),
     SKIP_AND_REPLAY(Shop::skipAndReplay),
+    RESTORE_SKIPPED_GROUP(Shop::restoreSkippedGroup),
     REPLAY_BEFORE_KNOWN_EVENTS(Shop::replayBeforeKnownEvents),
     RECREATE_TOPIC(Shop::recreateTopic),
     REBUILD(Shop::rebuildOverAKill),
