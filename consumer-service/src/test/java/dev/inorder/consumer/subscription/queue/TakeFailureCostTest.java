@@ -59,6 +59,43 @@ class TakeFailureCostTest extends TakeFixture {
     assertThat(status("stock").path("skipped").asInt()).isEqualTo(1);
   }
 
+  @Test
+  void eventThatWasRolledBackWithItsPredecessorFailsOnlyOnceThatIsHandled() throws SQLException {
+    queue("", logged("A", 1), logged("A", 2));
+    consumer
+        .tables()
+        .change(
+            "UPDATE subscription_event SET ready = 0, attempts = 2, error = 'rolled back', failed_at = 2000,"
+                + " retry_at = CASE seq WHEN 1 THEN 2000 END");
+    var worker = worker();
+
+    assertThat(take(worker, 2)).hasSize(1);
+    worker.commit();
+
+    assertThat(consumer.tables().rows("SELECT seq FROM subscription_event WHERE failed_at > 2000"))
+        .as("the events that a skip from before leaves alone")
+        .containsExactly("2");
+  }
+
+  @Test
+  void rollbackOfAFailedEventKeepsItInTheGroupOfItsErrorAndCountsOnce() throws SQLException {
+    queueFlows(1);
+    var worker = worker();
+    query(worker, FAIL_ALL.formatted(0));
+    worker.commit();
+    eventually(() -> assertThat(take(worker, 1)).hasSize(1));
+    worker.rollback();
+
+    awaitStatus("stock", "/last_error/attempts", 2);
+    var group = consumer.get("/subscriptions/stock/errors").body().at("/items/0");
+    assertThat(group.path("pattern").asText()).isEqualTo("down");
+    assertThat(group.at("/latest/0/error").asText()).endsWith("did not commit or call fail");
+    query(worker, FAIL_ALL.formatted(0));
+    worker.commit();
+    awaitStatus("stock", "/last_error/error", "down");
+    assertThat(status("stock").at("/last_error/attempts").asInt()).isEqualTo(2);
+  }
+
   private void queueFlows(int flows) {
     queue("", IntStream.range(0, flows).mapToObj(i -> logged("A" + i, 1)).toArray(String[]::new));
   }

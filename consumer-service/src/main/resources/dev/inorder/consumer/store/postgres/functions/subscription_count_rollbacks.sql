@@ -53,7 +53,10 @@ BEGIN
     UPDATE subscription_event SET attempts = attempts + 1, failed_at = subscription_now(),
       first_failed_at = CASE WHEN attempts = 0 THEN subscription_now() ELSE coalesce(first_failed_at, failed_at) END,
       error = CASE WHEN seq = head.seq AND (SELECT payload IS NULL FROM subscription_read(head.flow_id, head.seq, head.position))
-        THEN subscription_damage(flow_id, seq) ELSE subscription_rollback_error() END,
+        THEN subscription_damage(flow_id, seq)
+        -- A take that lost the race with fail leaves its lock too, so the handler's error stays in front.
+        WHEN error LIKE '%' || subscription_rollback_error() THEN error
+        ELSE concat_ws(chr(10) || '  Then ', left(error, 1900), subscription_rollback_error()) END,
       ready = CASE WHEN attempts = 0 THEN ready ELSE 0 END,
       retry_at = CASE WHEN attempts > 0 AND seq = head.seq THEN subscription_retry_at(attempts) ELSE retry_at END
     WHERE ctid = ANY (ARRAY(

@@ -22,8 +22,8 @@ BEGIN
     END IF;
     -- The consumer may have counted the rollback before this call.
     UPDATE subscription_event
-    SET attempts = attempts + (error IS DISTINCT FROM subscription_rollback_error())::integer,
-      retry_at = subscription_retry_at(attempts + (error IS DISTINCT FROM subscription_rollback_error())::integer),
+    SET attempts = attempts + ((error LIKE '%' || subscription_rollback_error()) IS NOT TRUE)::integer,
+      retry_at = subscription_retry_at(attempts + ((error LIKE '%' || subscription_rollback_error()) IS NOT TRUE)::integer),
       ready = 0, error = left(coalesce(why, ''), 2000), failed_at = subscription_now(),
       first_failed_at = CASE WHEN attempts = 0 THEN subscription_now() ELSE coalesce(first_failed_at, failed_at) END
     WHERE subscription = own AND flow_id = flow AND seq = number;

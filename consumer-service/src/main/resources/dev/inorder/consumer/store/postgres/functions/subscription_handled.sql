@@ -14,8 +14,9 @@ BEGIN
   -- Counting makes the old cursor go first. It has the same key if an operator has queued its event again.
   INSERT INTO subscription_cursor (subscription, flow_id, seq) SELECT own, flow, last WHERE (SELECT count(*) FROM replaced) >= 0;
   -- A statement of its own, to see rows that were queued while the DELETE waited. A row that was rolled back twice
-  -- is taken alone.
-  UPDATE subscription_event SET ready = (attempts < 2)::integer, retry_at = CASE WHEN attempts > 1 THEN least(failed_at, subscription_now()) END
+  -- is taken alone. It fails only now, so that a group's skip which was planned earlier leaves it alone.
+  UPDATE subscription_event SET ready = (attempts < 2)::integer, retry_at = CASE WHEN attempts > 1 THEN least(failed_at, subscription_now()) END,
+    failed_at = CASE WHEN attempts > 1 THEN subscription_now() ELSE failed_at END
   WHERE subscription = own AND flow_id = flow AND retry_at IS NULL AND seq = (
     SELECT seq FROM subscription_event WHERE subscription = own AND flow_id = flow AND seq > last ORDER BY seq LIMIT 1)
   RETURNING CASE ready WHEN 1 THEN position END INTO ready_at;
