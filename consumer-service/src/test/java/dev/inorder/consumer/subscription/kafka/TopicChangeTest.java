@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.kafka.ScratchTopic;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
@@ -86,7 +87,10 @@ class TopicChangeTest extends KafkaFixture {
   void recreatedTopicIsHeldAndFilledInOrderByAReplay() {
     publishSeq1();
     log.delete();
+    // A run that begins sooner trusts the check from before the deletion, and is in flight.
+    var stale = Instant.now().plus(TopicGuard.FRESH);
     log.create();
+    eventually(() -> assertThat(Instant.now()).isAfter(stale));
     applySeq(2);
 
     awaitText("/reason", "created again");
