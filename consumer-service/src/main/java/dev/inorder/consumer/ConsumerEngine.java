@@ -1,8 +1,7 @@
 package dev.inorder.consumer;
 
-import dev.inorder.consumer.ReplicaPoller.SqlActivity;
+import dev.inorder.consumer.continuity.SqlConsumerId;
 import dev.inorder.consumer.inbox.SqlInbox;
-import dev.inorder.consumer.source.SqlConsumerId;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.consumer.subscription.activity.Activity;

@@ -1,23 +1,25 @@
 package dev.inorder.consumer;
 
-import dev.inorder.consumer.apply.Applier.ApplyEvent;
+import dev.inorder.consumer.apply.ApplyEvent;
 import dev.inorder.consumer.apply.ApplyLoop;
 import dev.inorder.consumer.apply.ApplyRoutes;
 import dev.inorder.consumer.apply.ManualApplier;
 import dev.inorder.consumer.apply.SchemaRoutes;
 import dev.inorder.consumer.apply.SchemaStore;
 import dev.inorder.consumer.apply.SqlApplier;
+import dev.inorder.consumer.continuity.BookmarkStore;
+import dev.inorder.consumer.continuity.RestoredTypeTable;
+import dev.inorder.consumer.continuity.SqlProgressPositions;
 import dev.inorder.consumer.inbox.InboxRoutes;
 import dev.inorder.consumer.inbox.SqlInboxArchive;
 import dev.inorder.consumer.inspect.OverviewRoutes;
 import dev.inorder.consumer.inspect.OverviewStore;
 import dev.inorder.consumer.inspect.ProjectionRoutes;
 import dev.inorder.consumer.inspect.ProjectionStore;
-import dev.inorder.consumer.model.InboxEntry.EventContext;
-import dev.inorder.consumer.model.Projection.StepOutcome;
+import dev.inorder.consumer.model.EventContext;
 import dev.inorder.consumer.model.ReceiveOutcome;
 import dev.inorder.consumer.model.ReceiveOutcome.Accepted;
-import dev.inorder.consumer.progress.BookmarkStore;
+import dev.inorder.consumer.model.StepOutcome;
 import dev.inorder.consumer.progress.ChangeFeed;
 import dev.inorder.consumer.progress.ChangeRoutes;
 import dev.inorder.consumer.progress.SqlChanges;
@@ -32,15 +34,16 @@ import dev.inorder.consumer.retention.SqlSubscriptionHolds;
 import dev.inorder.consumer.source.IdentityRoutes;
 import dev.inorder.consumer.source.OriginStore;
 import dev.inorder.consumer.store.OperatorActionStore;
-import dev.inorder.consumer.store.RestoredTypeTable;
 import dev.inorder.consumer.subscription.SubscriptionFlowRoutes;
 import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
+import dev.inorder.consumer.subscription.queue.KindHistoryTable;
 import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunners;
 import dev.inorder.consumer.upstream.ParkingRoutes;
 import dev.inorder.consumer.upstream.ParkingStore;
-import dev.inorder.consumer.upstream.SqlPageIntake.ApplyOnArrival;
+import dev.inorder.consumer.upstream.SqlApplyOnArrival;
+import dev.inorder.consumer.upstream.StoredPage;
 import dev.inorder.consumer.upstream.UpstreamStore;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
@@ -130,7 +133,10 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
     types = new SqlFlowTypes(database, LateSchemas.OMIT, clock, this::registered);
     queue = new QueueStore(database, origin, clock, shared.runners::queued);
     overview = new OverviewStore(database);
-    feed = new ChangeFeed(new SqlInterventionChanges(database, new SqlChanges(database)));
+    feed =
+        new ChangeFeed(
+            new SqlInterventionChanges(
+                database, new SqlChanges(new SqlProgressPositions(database))));
     applier = new SqlApplier(database, clock, round -> applied(round, List.of()));
     deleting = new EventDeleter(deletions(), shared.settings.retention(), clock, shared.deletions);
 
@@ -219,7 +225,7 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
   }
 
   private List<Route> changeRoutes(Subscriptions subscriptions) {
-    var changes = new SqlChanges(database);
+    var changes = new SqlProgressPositions(database);
 
     Consumer<String> unknownPosition =
         position -> {
@@ -233,7 +239,7 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
   }
 
   BookmarkStore bookmarks() {
-    return new BookmarkStore(database, engine.storage().describe());
+    return new BookmarkStore(database, engine.storage().describe(), KindHistoryTable::rollBackTo);
   }
 
   private UnhandledFeed unhandled(Subscriptions subscriptions) {
@@ -244,7 +250,7 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
   UpstreamStore upstreamInbox(Subscriptions subscriptions) {
     // Only SQL workers gain from the queue's shortcut, and they need PostgreSQL.
     var shortcut =
-        new ApplyOnArrival(
+        new SqlApplyOnArrival(
             applier,
             queue,
             engine.policy().sqlWorkers().isPresent()
@@ -266,7 +272,7 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
   }
 
   /** Announces a stored page, and returns when it is applied or after a timeout. */
-  void fetched(UpstreamStore.StoredPage kept) throws InterruptedException {
+  void fetched(StoredPage kept) throws InterruptedException {
     shared.telemetry.on(kept.outcomes(), kept.contexts());
     Set<EventId> done = new HashSet<>();
     kept.applied()
@@ -303,8 +309,8 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
 
   private void registered(Registration outcome) {
     shared.kit.log().info(outcome.detail());
-    loop.filter(ignored -> outcome.isWritten()).ifPresent(ApplyLoop::lookAgain);
     if (outcome.isWritten()) {
+      loop.ifPresent(ApplyLoop::lookAgain);
       shared.typesChanged.run();
     }
   }

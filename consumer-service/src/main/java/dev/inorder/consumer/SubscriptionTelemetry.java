@@ -6,13 +6,13 @@ import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.consumer.subscription.definition.Backlog;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Subscription;
-import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
-import dev.inorder.consumer.subscription.queue.SubscriptionRunners.SubscriptionEvent;
+import dev.inorder.consumer.subscription.queue.Attempt;
+import dev.inorder.consumer.subscription.queue.SubscriptionEvent;
 import dev.inorder.consumer.subscription.topic.TopicStatus;
 import dev.inorder.kit.operations.Gauges;
 import dev.inorder.kit.operations.KitTelemetry;
-import dev.inorder.kit.operations.KitTelemetry.LogMembers;
-import dev.inorder.kit.service.SteadyClock.Elapsed;
+import dev.inorder.kit.operations.LogMembers;
+import dev.inorder.kit.service.Elapsed;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
@@ -72,17 +72,14 @@ final class SubscriptionTelemetry {
 
   private void sent(Definition definition, Attempt attempt) {
     var name = definition.name();
+    boolean isKafka = definition.kafka().isPresent();
     var result = attempt instanceof Attempt.Handled ? "handled" : "failed";
     var tags = Tags.of(LABEL, name, "result", result);
-    var counter =
-        definition.kafka().isPresent()
-            ? registry.counter(RECORDS, tags)
-            : registry.counter(REQUESTS, tags);
+    var counter = isKafka ? registry.counter(RECORDS, tags) : registry.counter(REQUESTS, tags);
     counter.increment();
     var event = attempt.event();
     if (attempt instanceof Attempt.Failed(var ignored, var error, var at, var retryAt)) {
-      boolean warns =
-          definition.kafka().isPresent() ? isNewError(name, error) : event.attempts() == 0;
+      boolean warns = isKafka ? isNewError(name, error) : event.attempts() == 0;
       LogMembers.of(warns ? log.atWarn() : log.atDebug(), event.flow().value())
           .log(
               "subscription {} failed at seq {} of flow {}{}; will retry: {}",

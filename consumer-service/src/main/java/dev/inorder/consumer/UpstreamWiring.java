@@ -1,20 +1,22 @@
 package dev.inorder.consumer;
 
+import dev.inorder.consumer.continuity.InstanceStore;
 import dev.inorder.consumer.registry.SourceRegistry;
 import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.consumer.upstream.FeedPuller;
-import dev.inorder.consumer.upstream.FeedPuller.UpstreamEvent;
 import dev.inorder.consumer.upstream.HttpFeed;
-import dev.inorder.consumer.upstream.HttpFeed.HttpOwnFeed;
+import dev.inorder.consumer.upstream.HttpOwnFeed;
 import dev.inorder.consumer.upstream.LeaseStore;
 import dev.inorder.consumer.upstream.ReplicaStore;
+import dev.inorder.consumer.upstream.StoredPage;
 import dev.inorder.consumer.upstream.Upstream;
+import dev.inorder.consumer.upstream.UpstreamEvent;
 import dev.inorder.consumer.upstream.UpstreamRoutes;
 import dev.inorder.consumer.upstream.UpstreamStore;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.operations.Gauges;
-import dev.inorder.kit.operations.KitTelemetry.LogMembers;
+import dev.inorder.kit.operations.LogMembers;
 import dev.inorder.kit.service.Memo;
 import dev.inorder.kit.service.OldPeer;
 import dev.inorder.peer.PeerFailed;
@@ -125,11 +127,14 @@ final class UpstreamWiring implements AutoCloseable {
         pipeline,
         pipeline.upstreamInbox(subscriptions),
         new ReplicaStore(
-            location,
-            pipeline.isShared(),
             engine.database(),
-            engine.id(),
-            pipeline.bookmarks(),
+            pipeline.isShared(),
+            new InstanceStore(
+                engine.database(),
+                engine.id(),
+                pipeline.bookmarks(),
+                location,
+                pipeline.isShared()),
             upstream.types()),
         () ->
             upstream.remote().isEmpty() && pipeline.isShared() && !hasSubscriber(pipeline.types()));
@@ -166,7 +171,7 @@ final class UpstreamWiring implements AutoCloseable {
     }
 
     @Override
-    public void apply(UpstreamStore.StoredPage kept) throws InterruptedException {
+    public void apply(StoredPage kept) throws InterruptedException {
       own.fetched(kept);
       if (!kept.outcomes().isEmpty()
           && kept.outcomes().size() < SMALL_PAGE
@@ -205,7 +210,7 @@ final class UpstreamWiring implements AutoCloseable {
         // The probe lists the source as unusable if its database is the cause.
         pipelines.fault();
       }
-      case UpstreamEvent.Rewound ignored ->
+      case UpstreamEvent.Rereading ignored ->
           log.warn(
               "reading upstream {} again from an earlier point, because its types were widened, it was restored, or the erasures of a dropped type are needed",
               name);

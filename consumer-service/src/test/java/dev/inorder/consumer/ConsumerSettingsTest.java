@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.inorder.consumer.ConsumerSettings.ApplyMode;
 import dev.inorder.consumer.inbox.Inbox.InboxLimits;
 import dev.inorder.consumer.subscription.definition.WebhookHosts;
-import dev.inorder.consumer.upstream.UpstreamFile.Upstreams;
+import dev.inorder.consumer.upstream.Upstreams;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.service.Settings;

@@ -13,7 +13,7 @@ import dev.inorder.consumer.ConsumerSettings.ApplyMode;
 import dev.inorder.consumer.inbox.Inbox.InboxLimits;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.consumer.subscription.definition.WebhookHosts;
-import dev.inorder.consumer.upstream.UpstreamFile.Upstreams;
+import dev.inorder.consumer.upstream.Upstreams;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.server.HttpServer;

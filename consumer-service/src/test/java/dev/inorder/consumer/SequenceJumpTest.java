@@ -3,9 +3,8 @@ package dev.inorder.consumer;
 import static dev.inorder.consumer.Samples.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.consumer.ReplicaPoller.SqlActivity;
+import dev.inorder.consumer.continuity.Provenance;
 import dev.inorder.consumer.inbox.Inbox.InboxLimits;
-import dev.inorder.consumer.model.Provenance;
 import dev.inorder.consumer.subscription.SubscriptionFixture;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.storage.Database;

@@ -2,6 +2,7 @@ package dev.inorder.consumer;
 
 import dev.inorder.consumer.apply.SchemaStore;
 import dev.inorder.consumer.apply.SqlApplier;
+import dev.inorder.consumer.continuity.SqlProgressPositions;
 import dev.inorder.consumer.inbox.Inbox.InboxLimits;
 import dev.inorder.consumer.inbox.SqlInbox;
 import dev.inorder.consumer.inspect.OverviewStore;
@@ -43,7 +44,7 @@ public final class SqlStores {
         inbox(database, limits, clock),
         new SqlApplier(database, clock, ignored -> {}),
         new ProjectionStore(database),
-        new SqlInterventionChanges(database, new SqlChanges(database)),
+        new SqlInterventionChanges(database, new SqlChanges(new SqlProgressPositions(database))),
         new SchemaStore(database),
         new OverviewStore(database),
         new OperatorActionStore(database),

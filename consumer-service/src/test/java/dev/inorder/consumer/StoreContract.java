@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.apply.Applier;
 import dev.inorder.consumer.apply.SchemaStore;
+import dev.inorder.consumer.continuity.Provenance;
 import dev.inorder.consumer.inbox.Inbox;
 import dev.inorder.consumer.inbox.Inbox.InboxLimits;
 import dev.inorder.consumer.inspect.OverviewStore;
 import dev.inorder.consumer.inspect.ProjectionStore;
+import dev.inorder.consumer.model.ApplyRun;
+import dev.inorder.consumer.model.Effect;
 import dev.inorder.consumer.model.FlowProgress;
 import dev.inorder.consumer.model.InboxEntry;
-import dev.inorder.consumer.model.Projection.ApplyRun;
-import dev.inorder.consumer.model.Projection.Effect;
-import dev.inorder.consumer.model.Provenance;
 import dev.inorder.consumer.model.ReceiveOutcome.Accepted;
 import dev.inorder.consumer.progress.ChangeFeed.Changes;
 import dev.inorder.consumer.store.OperatorActionStore;

@@ -4,14 +4,13 @@ import static dev.inorder.consumer.Samples.step;
 import static dev.inorder.consumer.Samples.stepOfSchema2;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.consumer.ReplicaPoller.SqlActivity;
 import dev.inorder.consumer.apply.Applier;
 import dev.inorder.consumer.apply.SchemaStore;
 import dev.inorder.consumer.apply.SqlApplier;
+import dev.inorder.consumer.continuity.Provenance;
 import dev.inorder.consumer.inbox.Inbox.InboxLimits;
 import dev.inorder.consumer.inbox.SqlInbox;
 import dev.inorder.consumer.model.FlowProgress.Stall;
-import dev.inorder.consumer.model.Provenance;
 import dev.inorder.consumer.store.StallTable;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
@@ -70,12 +69,12 @@ class TwoProcessesTest {
     receiving(one, step("applied", 1)).join();
     receiving(one, stepOfSchema2("blocked", 1)).join();
     inbox(one).receive(List.of(step("gap", 2), step("left", 1)), Map.of(), Provenance.UNKNOWN);
-    var marks = activity.marks();
+    var positions = activity.positions();
 
-    assertThat(activity.readyFlows(0, marks.inbox())).containsExactly(new FlowId("left"));
+    assertThat(activity.readyFlows(0, positions.inbox())).containsExactly(new FlowId("left"));
 
     new SchemaStore(one).supportUndecided(Set.of(2));
-    assertThat(activity.marks().decisions()).isNotEqualTo(marks.decisions());
+    assertThat(activity.positions().decisions()).isNotEqualTo(positions.decisions());
   }
 
   private static CompletableFuture<Void> receiving(Database database, Event event) {

@@ -2,7 +2,7 @@ package dev.inorder.launcher;
 
 import dev.inorder.event.FlowShape;
 import dev.inorder.event.Kind;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
+import dev.inorder.launcher.terminal.ExitCode;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;

@@ -2,7 +2,7 @@ package dev.inorder.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inorder.kit.http.Problem.ProblemCode;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.server.HttpCall;
 import dev.inorder.nodeapi.NodeCall;
 import dev.inorder.nodeapi.StartedNode;

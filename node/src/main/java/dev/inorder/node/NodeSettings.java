@@ -5,7 +5,7 @@ import dev.inorder.consumer.subscription.SubscriptionFile;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.upstream.UpstreamFile;
 import dev.inorder.kit.http.Entrance;
-import dev.inorder.kit.http.Entrance.EntranceSettings;
+import dev.inorder.kit.http.EntranceSettings;
 import dev.inorder.kit.service.DatabaseVariable;
 import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.inorder.consumer.ConsumerSettings;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.upstream.Upstream;
-import dev.inorder.flowtypes.FlowFiles.FlowFile;
+import dev.inorder.flowtypes.FlowFile;
 import dev.inorder.kafka.Brokers;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;

@@ -7,10 +7,9 @@ import dev.inorder.flowtypes.retention.RetentionRoutes;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.producer.append.Flows;
-import dev.inorder.producer.epoch.RestoreDetector;
-import dev.inorder.producer.feed.FeedHead.Numbering;
+import dev.inorder.producer.continuity.RestoreDetector;
+import dev.inorder.producer.feed.Numbering;
 import dev.inorder.producer.model.AdvanceOutcome;
-import dev.inorder.producer.relay.PairingStore;
 import dev.inorder.producer.retention.ErasureRoutes;
 import dev.inorder.producer.retention.ErasureStore;
 import dev.inorder.producer.retention.SqlOutboxHolds;
@@ -24,6 +23,7 @@ record DeletionWiring(EventDeleter loop, ErasureStore erasures, InstantSource cl
   static DeletionWiring of(
       ProducerEngine engine,
       ProducerSettings settings,
+      DeliveryMode mode,
       RestoreDetector recovery,
       InstantSource clock,
       KitTelemetry kit) {
@@ -36,13 +36,7 @@ record DeletionWiring(EventDeleter loop, ErasureStore erasures, InstantSource cl
               // A base keeps the number of its last event, also for readers that come later.
               engine.numbering().ifPresent(Numbering::catchUp);
               return new SqlOutboxLedger(
-                  database,
-                  clock,
-                  new SqlOutboxHolds(
-                      settings.hasRelay(),
-                      recovery.isRestored(),
-                      settings.hasRelay()
-                          && new PairingStore(database, engine.sharedClock()).awaitsDisplaced()));
+                  database, clock, new SqlOutboxHolds(mode.retention(), recovery.isRestored()));
             });
     var telemetry = new DeletionTelemetry(kit);
     var loop = new EventDeleter(deletions, settings.retention(), clock, telemetry);

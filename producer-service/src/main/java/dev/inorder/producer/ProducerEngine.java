@@ -2,25 +2,26 @@ package dev.inorder.producer;
 
 import dev.inorder.flowtypes.FlowTypeTable;
 import dev.inorder.kit.database.DatabaseEvent;
-import dev.inorder.producer.ReplicaPoller.SqlActivity;
 import dev.inorder.producer.append.Flows;
 import dev.inorder.producer.append.SqlFlows;
-import dev.inorder.producer.feed.FeedHead.Numbering;
+import dev.inorder.producer.feed.Numbering;
 import dev.inorder.producer.feed.postgres.SharedNumbering;
 import dev.inorder.producer.relay.Dispatch;
 import dev.inorder.producer.relay.Outbox;
 import dev.inorder.producer.relay.postgres.SharedDispatch;
-import dev.inorder.producer.relay.postgres.UnqueuedTable;
 import dev.inorder.producer.relay.sqlite.LocalDispatch;
 import dev.inorder.producer.store.ProducerSchema;
-import dev.inorder.producer.store.SqlClock.ServerClock;
+import dev.inorder.producer.store.ServerClock;
 import dev.inorder.storage.Database;
+import dev.inorder.storage.Transaction;
 import dev.inorder.storage.postgres.PostgresDatabase;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.storage.sqlite.SqliteDatabase;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -42,14 +43,12 @@ record ProducerEngine(
     Optional<SqlActivity> activity) {
 
   /** Stores what makes appends cheaper on PostgreSQL. They are correct without it. */
-  void prepareAppends(boolean hasRelay) {
+  void prepareAppends(BiConsumer<Transaction, Instant> ofMode) {
     if (activity.isPresent()) {
       var now = sharedClock.instant();
       database.writeReadCommitted(tx -> {
         FlowTypeTable.refreshRules(tx);
-        if (!hasRelay) {
-          UnqueuedTable.open(tx, now);
-        }
+        ofMode.accept(tx, now);
         return true;
       });
     }

@@ -8,7 +8,6 @@ import dev.inorder.flowtypes.FlowFiles;
 import dev.inorder.flowtypes.FlowTypeRoutes;
 import dev.inorder.flowtypes.SqlFlowTypes;
 import dev.inorder.flowtypes.SqlFlowTypes.LateSchemas;
-import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.server.HttpServer;
@@ -17,15 +16,16 @@ import dev.inorder.kit.operations.ApiRoutes;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.operations.OperationsRoutes;
 import dev.inorder.kit.service.Loop;
-import dev.inorder.producer.ProducerTelemetry.ProducerGauges;
 import dev.inorder.producer.ProducerTelemetry.TracedFlows;
+import dev.inorder.producer.api.ProducerJson;
 import dev.inorder.producer.append.AdvanceRoutes;
-import dev.inorder.producer.append.Backlog;
 import dev.inorder.producer.append.FlowAdvancer;
 import dev.inorder.producer.append.Flows;
-import dev.inorder.producer.epoch.EpochRoutes;
-import dev.inorder.producer.epoch.EpochStore;
-import dev.inorder.producer.epoch.RestoreDetector;
+import dev.inorder.producer.continuity.EpochRoutes;
+import dev.inorder.producer.continuity.EpochStore;
+import dev.inorder.producer.continuity.FetchGate;
+import dev.inorder.producer.continuity.ReaderCopyStore;
+import dev.inorder.producer.continuity.RestoreDetector;
 import dev.inorder.producer.feed.FeedHead;
 import dev.inorder.producer.feed.FeedRoutes;
 import dev.inorder.producer.feed.FeedStore;
@@ -34,10 +34,7 @@ import dev.inorder.producer.feed.ReaderPositionCache;
 import dev.inorder.producer.feed.ReaderRoutes;
 import dev.inorder.producer.feed.ReaderStore;
 import dev.inorder.producer.inspect.FlowRoutes;
-import dev.inorder.producer.inspect.Overview;
 import dev.inorder.producer.inspect.OverviewRoutes;
-import dev.inorder.producer.inspect.ReadersOnly;
-import dev.inorder.producer.inspect.SqlOverview;
 import dev.inorder.producer.inspect.Timeline;
 import dev.inorder.producer.inspect.TimelineRoutes;
 import dev.inorder.producer.model.Reader;
@@ -72,13 +69,12 @@ public final class ProducerService implements AutoCloseable {
   private final Database database;
   private final SqlFlowTypes types;
   private final Outbox outbox;
-  private final Backlog backlog;
   private final Dispatch dispatch;
   private final FlowWatches watches;
   private final Timeline timeline;
   private final RestoreDetector recovery;
   private final CommitNotifier notifier;
-  private final boolean hasRelay;
+  private final DeliveryMode mode;
   private final ReaderStore readers;
   private final FeedRoutes feed;
   private final FeedHead head;
@@ -134,102 +130,91 @@ public final class ProducerService implements AutoCloseable {
             });
     FlowFiles.register(settings.flowTypes(), types, kit.log()::warn);
 
-    outbox = new SqlOutbox(database);
-    hasRelay = settings.hasRelay();
-    engine.prepareAppends(hasRelay);
-    // The outbox's own backlog is the relay's. No reader holds the application back.
-    backlog =
-        hasRelay
-            ? new Backlog(settings.backlogLimit(), outbox.countToSend())
-            : new Backlog(Long.MAX_VALUE, 0);
-    dispatch = engine.dispatch().apply(outbox, settings.lease());
-
     timeline = new Timeline(clock);
     var telemetry = new ProducerTelemetry(kit, timeline);
     recovery = new RestoreDetector(new EpochStore(database), clock, telemetry::on);
     head = new FeedHead(engine.numbering(), telemetry::numberingFailed);
-    readers = new ReaderStore(database, head);
-    var overview = new SqlOverview(database, hasRelay);
-    var readersOnly =
-        new ReadersOnly(engine.flows(), overview, () -> readers.list(Optional.empty(), 0));
-    var flows = hasRelay ? engine.flows() : readersOnly;
-    watches = new FlowWatches(flows::find);
-    // A producer with a relay may have no readers, and then pays nothing for them.
-    Runnable wakeReaders = hasRelay ? head::committed : head::announce;
-    notifier = new CommitNotifier(telemetry, backlog, dispatch, watches, wakeReaders);
-    var self =
-        new FetchHandler.Producer(settings.name(), new SourceId(database.identity()), hasRelay);
-    var fetchHandler =
-        new FetchHandler(
-            self,
-            new FeedStore(database),
-            head,
-            new ReaderPositionCache(),
-            readers,
-            recovery,
-            watches,
-            engine.sharedClock(),
-            telemetry::rewound,
-            kit::on);
-    feed = new FeedRoutes(fetchHandler);
-    deletion = DeletionWiring.of(engine, settings, recovery, clock, kit);
     try {
-      fetchHandler.confirmUpgrade();
-      var monitoring = monitoring(hasRelay ? overview : readersOnly, engine.sharedClock(), kit);
-      var feedRoutes = feedRoutes(fetchHandler, settings.entrance(), kit);
-      Supplier<List<Route>> routes =
-          () ->
-              Route.join(
-                  flowRoutes(flows, engine.sharedClock(), kit),
-                  deliveryRoutes(engine.sharedClock(), kit),
-                  feedRoutes,
-                  deletion.routes(flows, notifier),
-                  monitoring);
-      server =
-          HttpServer.start(
-              settings.entrance().ofSource(database.identity()), routes, kit::on, listening);
+      readers = new ReaderStore(database, head);
+      mode = DeliveryMode.of(settings, new DeliveryMode.Parts(engine, recovery, head, readers));
+      outbox = new SqlOutbox(database);
+      dispatch = engine.dispatch().apply(outbox, settings.lease());
+      var flows = mode.flows();
+      watches = new FlowWatches(flows::find);
+      notifier = new CommitNotifier(telemetry, mode.backlog(), dispatch, watches, mode::committed);
+      var self = new FetchHandler.Producer(settings.name(), new SourceId(database.identity()));
+      var gate =
+          new FetchGate(
+              recovery,
+              new ReaderCopyStore(database),
+              engine.sharedClock(),
+              mode::readersChanged,
+              telemetry::rewound,
+              kit::on);
+      feed =
+          new FeedRoutes(
+              new FetchHandler(
+                  self,
+                  new FeedStore(database),
+                  head,
+                  new ReaderPositionCache(),
+                  readers,
+                  gate,
+                  watches));
+      deletion = DeletionWiring.of(engine, settings, mode, recovery, clock, kit);
+      server = serve(settings, engine.sharedClock(), kit, listening);
     } catch (RuntimeException e) {
-      deletion.loop().close();
       head.close();
       throw e;
     }
     deletion.loop().start();
-    timeouts.start(notifier, () -> !hasRelay || recovery.isCompared(), readers);
+    timeouts.start(notifier, mode::isCompared, readers);
     archiving =
         settings
             .age()
             .map(age -> new Archiving(database, SqlOutboxArchive.ARCHIVE, age, clock, kit::on));
-    comparisons =
-        Optional.of(new ProgressStore(database))
-            .filter(ignored -> hasRelay)
-            .map(progress ->
-                Loop.start(
-                    "history comparison",
-                    () -> progress.compareReached(clock.instant(), telemetry::diverged),
-                    telemetry::comparisonFailed));
+    comparisons = mode.start(clock, telemetry);
     others =
         engine
             .activity()
             .map(activity ->
-                new ReplicaPoller(
-                    activity, () -> refresh(fetchHandler), recovery, watches, telemetry::failed));
+                new ReplicaPoller(activity, this::refresh, recovery, watches, telemetry::failed));
   }
 
-  /** Catches up with what other replicas, and applications in SQL, have written. */
-  private void refresh(FetchHandler fetchHandler) {
-    deletion.loop().wake();
-    if (hasRelay) {
-      backlog.recount(outbox.countToSend());
-    } else {
-      fetchHandler.confirmUpgrade();
+  private HttpServer serve(
+      ProducerSettings settings, InstantSource sharedClock, KitTelemetry kit, Listening listening) {
+    try {
+      mode.readersChanged();
+      var flows = mode.flows();
+      var monitoring = monitoring(kit);
+      var feedRoutes = feedRoutes(settings, sharedClock, kit);
+      Supplier<List<Route>> routes =
+          () ->
+              Route.join(
+                  flowRoutes(flows, sharedClock, kit),
+                  deliveryRoutes(sharedClock, kit),
+                  feedRoutes,
+                  deletion.routes(flows, notifier),
+                  monitoring);
+      return HttpServer.start(
+          settings.entrance().ofSource(database.identity()), routes, kit::on, listening);
+    } catch (RuntimeException e) {
+      deletion.loop().close();
+      throw e;
     }
+  }
+
+  private void refresh() {
+    deletion.loop().wake();
+    mode.refresh();
   }
 
   /** For applications: appending events and reading flows. */
   private List<Route> flowRoutes(Flows flows, InstantSource sharedClock, KitTelemetry kit) {
     var traced = kit.tracing().<Flows.Writer>map(tracing -> new TracedFlows(flows, tracing));
     var advancer =
-        new FlowAdvancer(traced.orElse(flows::advance), backlog, recovery, notifier::advanced);
+        new FlowAdvancer(
+            traced.orElse(flows::advance), mode.backlog(), recovery, notifier::advanced);
     return Route.join(
         new AdvanceRoutes(advancer, types, watches, readers::all, clock).routes(),
         new FlowTypeRoutes(types).routes(),
@@ -259,46 +244,42 @@ public final class ProducerService implements AutoCloseable {
                 .routes(pairing),
             pairing.routes());
     return Route.join(
-        hasRelay ? ofRelay : ofRelay.stream().map(RelayRoutes::switchedOff).toList(),
+        ofRelay.stream().map(mode::serve).toList(),
         new EpochRoutes(recovery, source, clock, deletion.loop()::wake).routes(),
         new OutboxRoutes(outbox, recovery, watches, clock, notifier::released).routes(),
         new InterventionRoutes(interventions).routes());
   }
 
   /** For readers, and for operators who look after them. */
-  private List<Route> feedRoutes(FetchHandler fetchHandler, Entrance entrance, KitTelemetry kit) {
+  private List<Route> feedRoutes(
+      ProducerSettings settings, InstantSource sharedClock, KitTelemetry kit) {
     var gauges =
-        new ReaderGauges(
-            kit.registry(), fetchHandler.clock(), () -> readers.list(Optional.empty(), 0));
+        new ReaderGauges(kit.registry(), sharedClock, () -> readers.list(Optional.empty(), 0));
     gauges.show(readers.all().stream().map(Reader::name).collect(toSet()));
     Runnable deleted =
         () -> {
           watches.allChanged();
-          fetchHandler.confirmUpgrade();
+          mode.readersChanged();
         };
+    var self = ProducerJson.object();
+    settings.name().ifPresent(name -> self.put("name", name));
+    self.put("source", database.identity()).put("relay", mode instanceof DeliveryMode.WithRelay);
     return Route.join(
         feed.routes(),
-        new ReaderRoutes(
-                readers, fetchHandler.producer(), entrance, recovery, fetchHandler.clock(), deleted)
+        new ReaderRoutes(readers, self, settings.entrance(), recovery, sharedClock, deleted)
             .routes());
   }
 
   /** Registers the gauges, and returns the routes for the console, metrics and health. */
-  private List<Route> monitoring(Overview overview, InstantSource sharedClock, KitTelemetry kit) {
+  private List<Route> monitoring(KitTelemetry kit) {
     var gauges = new ProducerGauges(kit.registry(), clock);
-    gauges.show(overview);
-    if (hasRelay) {
-      gauges.show(backlog);
-      gauges.show(dispatch);
-      gauges.show(new PairingStore(database, sharedClock));
-    } else {
-      gauges.showSlowestReader(overview);
-    }
+    gauges.show(mode.overview());
+    mode.show(gauges, dispatch);
     gauges.show(recovery);
     gauges.showTruncatedFlows(database, kit.log());
     DatabaseGauges.register(kit, () -> List.of(database));
     return Route.join(
-        new OverviewRoutes(overview, dispatch, recovery, clock, hasRelay).routes(),
+        new OverviewRoutes(mode.overview(), dispatch, recovery, clock, mode::describe).routes(),
         new TimelineRoutes(timeline).routes(),
         new ApiRoutes(ProducerService.class, Event.class, FlowTypeRoutes.class).routes(),
         new OperationsRoutes(kit.registry(), database::fault, this::details).routes());

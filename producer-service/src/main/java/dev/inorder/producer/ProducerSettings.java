@@ -1,10 +1,10 @@
 package dev.inorder.producer;
 
+import dev.inorder.flowtypes.FlowFile;
 import dev.inorder.flowtypes.FlowFiles;
-import dev.inorder.flowtypes.FlowFiles.FlowFile;
-import dev.inorder.flowtypes.retention.EventDeleter.RetentionSetting;
+import dev.inorder.flowtypes.retention.RetentionSetting;
 import dev.inorder.kit.http.Entrance;
-import dev.inorder.kit.http.Entrance.EntranceSettings;
+import dev.inorder.kit.http.EntranceSettings;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.storage.postgres.Login;

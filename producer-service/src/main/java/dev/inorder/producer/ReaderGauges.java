@@ -63,7 +63,7 @@ final class ReaderGauges {
     List<MultiGauge.Row<?>> rows = new ArrayList<>();
     for (var status : statuses) {
       status.copies().stream()
-          .filter(status.reader()::overlaps)
+          .filter(status.row()::overlaps)
           .forEach(copy ->
               rows.add(
                   MultiGauge.Row.of(
@@ -83,8 +83,7 @@ final class ReaderGauges {
         "displaced",
         "Copies of the reader that have not fetched since a new one appeared",
         status ->
-            (double)
-                status.copies().stream().filter(copy -> !status.reader().overlaps(copy)).count());
+            (double) status.copies().stream().filter(copy -> !status.row().overlaps(copy)).count());
     show(name, "lag", "Events after the reader's cursor", ReaderStore.Status::lag);
     show(
         name,

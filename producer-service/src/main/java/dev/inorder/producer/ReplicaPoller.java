@@ -1,11 +1,10 @@
 package dev.inorder.producer;
 
+import dev.inorder.kit.service.IdleBackoff;
 import dev.inorder.kit.service.Loop;
-import dev.inorder.kit.service.Loop.IdleBackoff;
-import dev.inorder.kit.service.Loop.Rest;
-import dev.inorder.producer.epoch.RestoreDetector;
+import dev.inorder.kit.service.Rest;
+import dev.inorder.producer.continuity.RestoreDetector;
 import dev.inorder.producer.watch.FlowWatches;
-import dev.inorder.storage.Database;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -71,7 +70,7 @@ final class ReplicaPoller implements AutoCloseable {
     if (!isQuiet) {
       polling.reset();
       if (!found.epoch.equals(seen.epoch)) {
-        recovery.lookAgain();
+        recovery.refresh();
       }
       seen = found;
     }
@@ -86,21 +85,5 @@ final class ReplicaPoller implements AutoCloseable {
 
   record Fingerprint(String backlog, String epoch) {
     static final Fingerprint NONE = new Fingerprint("", "");
-  }
-
-  /** Notices cheaply that any process has written to the producer's database on PostgreSQL. */
-  public record SqlActivity(Database database) {
-    private static final String FINGERPRINT =
-        """
-        SELECT concat_ws(' ', (SELECT max(position) FROM outbox_log), (SELECT max(version) FROM dispatch_state)),
-          concat((SELECT (epoch, xmin, tableoid) FROM epoch ORDER BY number DESC LIMIT 1))\
-        """;
-
-    /** Changes with the epoch and the backlog. A commit out of order shows once it is claimed. */
-    Fingerprint fingerprint() {
-      return database
-          .peek(FINGERPRINT, row -> new Fingerprint(row.text(1), row.text(2)))
-          .orElseThrow();
-    }
   }
 }

@@ -10,8 +10,8 @@ import dev.inorder.producer.timeout.TimeoutScheduler;
 import dev.inorder.storage.Database;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /** The wiring of timeouts. */
 final class TimeoutWiring implements AutoCloseable {
@@ -19,7 +19,7 @@ final class TimeoutWiring implements AutoCloseable {
   private final InstantSource sharedClock;
   private final KitTelemetry kit;
   private final Database database;
-  private volatile @Nullable Loop loop;
+  private volatile Optional<Loop> loop = Optional.empty();
 
   TimeoutWiring(ProducerEngine engine, InstantSource clock, KitTelemetry kit) {
     this.timeouts = new SqlTimeouts(engine.database(), clock);
@@ -45,14 +45,15 @@ final class TimeoutWiring implements AutoCloseable {
               count.increment(fired.size());
               notifier.advanced(fired);
             });
-    // This hook follows that of Recovery, which forgets the relay's comparison.
+    // This hook follows that of RestoreDetector, which forgets the relay's comparison.
     database.onReconnect(tx -> firing.hold(SqlClock.now(tx, sharedClock)));
     firing.hold(sharedClock.instant());
     loop =
-        Loop.start(
-            "timeouts",
-            firing::step,
-            cause -> kit.log().error("failed to fire timeouts; will retry", cause));
+        Optional.of(
+            Loop.start(
+                "timeouts",
+                firing::step,
+                cause -> kit.log().error("failed to fire timeouts; will retry", cause)));
   }
 
   /** A fetch in the future is from before a backward step of the clock, and proves nothing. */
@@ -66,17 +67,11 @@ final class TimeoutWiring implements AutoCloseable {
 
   /** A flow type has changed. */
   void wake() {
-    var running = loop;
-    if (running != null) {
-      running.wake();
-    }
+    loop.ifPresent(Loop::wake);
   }
 
   @Override
   public void close() {
-    var running = loop;
-    if (running != null) {
-      running.close();
-    }
+    loop.ifPresent(Loop::close);
   }
 }

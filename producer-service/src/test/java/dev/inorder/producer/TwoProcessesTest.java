@@ -16,10 +16,10 @@ import dev.inorder.event.Signature;
 import dev.inorder.fixtures.HeldCommit;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.producer.append.Flows;
-import dev.inorder.producer.epoch.EpochStore;
-import dev.inorder.producer.epoch.RestoreDetector;
+import dev.inorder.producer.continuity.EpochStore;
+import dev.inorder.producer.continuity.RestoreDetector;
 import dev.inorder.producer.model.AdvanceOutcome;
-import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.model.Receipt;
 import dev.inorder.producer.relay.SqlOutbox;
 import dev.inorder.producer.store.FlowTable;
 import dev.inorder.producer.store.OutboxTable;
@@ -155,7 +155,7 @@ class TwoProcessesTest {
     var second = new RestoreDetector(new EpochStore(other), CLOCK, ignored -> {});
     first.compare(Optional.of(new Mark(1, 9, new EventId("lost"))));
     assertThat(first.isRestored()).isTrue();
-    long epoch = first.goOn(new Signature("anna", "a test")).orElseThrow().number();
+    long epoch = first.resume(new Signature("anna", "a test")).orElseThrow().number();
     var later = event("A1", "A", 1, "reserved");
     long position =
         one.write(tx -> {
@@ -172,11 +172,11 @@ class TwoProcessesTest {
     var first = new RestoreDetector(new EpochStore(one), CLOCK, ignored -> {});
     first.compare(Optional.of(new Mark(1, 9, new EventId("lost"))));
     var second = new RestoreDetector(new EpochStore(other), CLOCK, ignored -> {});
-    assertThat(second.epochForRelay().restored()).isPresent();
+    assertThat(second.latest().restored()).isPresent();
 
-    long epoch = first.goOn(new Signature("anna", "a test")).orElseThrow().number();
+    long epoch = first.resume(new Signature("anna", "a test")).orElseThrow().number();
 
-    assertThat(second.epochForRelay().number()).isEqualTo(epoch);
+    assertThat(second.latest().number()).isEqualTo(epoch);
   }
 
   private static CompletableFuture<Void> reporting(Database database, Receipt receipt) {

@@ -3,7 +3,7 @@ package dev.inorder.relay;
 import dev.inorder.event.SealingSecret;
 import dev.inorder.kafka.Brokers;
 import dev.inorder.kit.http.Entrance;
-import dev.inorder.kit.http.Entrance.EntranceSettings;
+import dev.inorder.kit.http.EntranceSettings;
 import dev.inorder.kit.http.Tokens;
 import dev.inorder.kit.proxy.Proxies;
 import dev.inorder.kit.service.Settings;

@@ -1,8 +1,7 @@
 package dev.inorder.consumer.apply;
 
-import dev.inorder.consumer.apply.Applier.ApplyEvent;
 import dev.inorder.consumer.inbox.Inbox;
-import dev.inorder.consumer.model.Projection.ApplyRun;
+import dev.inorder.consumer.model.ApplyRun;
 import dev.inorder.event.ApplyWord;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.service.Loop;
@@ -194,7 +193,7 @@ public final class ApplyLoop implements AutoCloseable {
     }
     var flows = inbox.flowsToApply(current.get().after(), FLOWS_IN_A_ROUND / 2);
     synchronized (this) {
-      // One that was asked for anew in the meantime goes before.
+      // A sweep that was requested meanwhile starts at the first flow, and must not be overwritten.
       if (sweep.equals(current)) {
         boolean isDone = flows.size() < FLOWS_IN_A_ROUND / 2;
         sweep = isDone ? Optional.empty() : Optional.of(new Sweep(Optional.of(flows.getLast())));

@@ -1,9 +1,9 @@
 package dev.inorder.consumer.apply;
 
 import dev.inorder.consumer.inbox.Inbox;
-import dev.inorder.consumer.model.Projection.ApplyRun;
-import dev.inorder.consumer.model.Projection.ApplyRun.RunOverAll;
-import dev.inorder.consumer.model.Projection.ApplyRun.Unfinished;
+import dev.inorder.consumer.model.ApplyRun;
+import dev.inorder.consumer.model.ApplyRun.RunOverAll;
+import dev.inorder.consumer.model.ApplyRun.Unfinished;
 import dev.inorder.event.ApplyWord;
 import dev.inorder.event.FlowId;
 import java.util.ArrayList;

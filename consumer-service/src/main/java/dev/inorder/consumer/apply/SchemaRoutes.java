@@ -4,12 +4,12 @@ import dev.inorder.consumer.api.ConsumerJson;
 import dev.inorder.event.Limits;
 import dev.inorder.event.Signature;
 import dev.inorder.flowtypes.JsonRequests;
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import dev.inorder.types.FlowType;
 import java.time.InstantSource;
 import java.util.List;
@@ -63,7 +63,7 @@ public record SchemaRoutes(SchemaStore schemas, InstantSource clock, Runnable ch
     int schema = Integer.parseInt(value);
     var known = FlowType.switchableSchemas();
     if (!known.contains(schema)) {
-      throw new Refused(
+      throw new RequestRejected(
           ProblemCode.NOT_FOUND.problem(
               "schema %d is unknown; this consumer can decode schemas %s"
                   .formatted(schema, known)));

@@ -3,23 +3,23 @@ package dev.inorder.consumer.apply;
 import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
-import dev.inorder.consumer.apply.Applier.ApplyEvent.Round;
-import dev.inorder.consumer.apply.Applier.ApplyEvent.Stalled;
+import dev.inorder.consumer.apply.ApplyEvent.Round;
+import dev.inorder.consumer.apply.ApplyEvent.Stalled;
+import dev.inorder.consumer.continuity.RestoredTypeTable;
+import dev.inorder.consumer.model.ApplyRun;
+import dev.inorder.consumer.model.ApplyRun.Stop;
+import dev.inorder.consumer.model.Effect;
 import dev.inorder.consumer.model.FlowProgress.Stall;
 import dev.inorder.consumer.model.InboxEntry;
 import dev.inorder.consumer.model.Projection;
-import dev.inorder.consumer.model.Projection.ApplyRun;
-import dev.inorder.consumer.model.Projection.ApplyRun.Stop;
-import dev.inorder.consumer.model.Projection.Effect;
-import dev.inorder.consumer.model.Projection.StepOutcome;
-import dev.inorder.consumer.model.Projection.StepOutcome.Applied;
-import dev.inorder.consumer.model.Projection.StepOutcome.Blocked;
+import dev.inorder.consumer.model.StepOutcome;
+import dev.inorder.consumer.model.StepOutcome.Applied;
+import dev.inorder.consumer.model.StepOutcome.Blocked;
 import dev.inorder.consumer.store.EffectTable;
 import dev.inorder.consumer.store.InboxTable;
-import dev.inorder.consumer.store.InboxTable.SqlLazyEntry;
 import dev.inorder.consumer.store.ProjectionDataTable;
 import dev.inorder.consumer.store.ProjectionTable;
-import dev.inorder.consumer.store.RestoredTypeTable;
+import dev.inorder.consumer.store.SqlLazyEntry;
 import dev.inorder.consumer.store.SqlUnappliedEvents;
 import dev.inorder.consumer.store.StallTable;
 import dev.inorder.event.Base;
@@ -165,7 +165,10 @@ public final class SqlApplier implements Applier {
     return turns;
   }
 
-  /** The projection with its state worked out, if that had to wait for the flow's type. */
+  /**
+   * A flow whose events were voided before its type was known has no state yet. This works it out
+   * once the type is registered.
+   */
   public Projection withState(Snapshot view, Projection flow) {
     return flow.standing().equals(FlowType.UNKNOWN_STATE)
         ? types
@@ -176,8 +179,9 @@ public final class SqlApplier implements Applier {
   }
 
   /**
-   * The progress feed needs effects and stalls in commit order. They are written last, so the lock
-   * is held briefly, and never while waiting for a flow.
+   * Subscriptions and relays read effects by position, and would miss one that commits out of
+   * order. So they are written under a lock, and last, so that it is never held while waiting for a
+   * flow.
    */
   static void keepEffects(Transaction tx, List<Applied> steps, Instant now) {
     tx.lock("effect");
@@ -252,7 +256,7 @@ public final class SqlApplier implements Applier {
     return waiting.stream().findFirst().filter(entry -> entry.header().follows(projection));
   }
 
-  /** Says so where a flow did not stand still at this step, for this reason, before. */
+  /** Returns the flow's stall, unless the same one is already recorded. */
   private static Optional<Stalled> newStall(Transaction tx, Turn turn) {
     var flow = turn.to.flowId();
     if (!(turn.run.stopped() instanceof StepOutcome.Stalled step)
@@ -307,7 +311,8 @@ public final class SqlApplier implements Applier {
     }
 
     /**
-     * An erasure is noted for the deletion loop, which has it applied when the payloads are gone.
+     * The first call only asks retention to delete the flow's payloads. A call after that is done
+     * applies the erasure, so that applied means deleted.
      */
     static StepOutcome erasure(Transaction tx, Projection flow, Event event, Instant now) {
       if (ErasureTable.find(tx, flow.flowId())
@@ -320,8 +325,8 @@ public final class SqlApplier implements Applier {
     }
 
     /**
-     * Gives up the merged data of flows that have skipped deleted events, and returns how many
-     * began so.
+     * Drops the merged data of flows that have jumped to a base, because it would lack the deleted
+     * payloads. Returns how many flows began with a base.
      */
     static int skipped(
         Transaction tx, List<Projection> starts, List<Effect> effects, FlowTypeTable.Lookup types) {

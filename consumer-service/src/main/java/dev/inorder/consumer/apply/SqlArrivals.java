@@ -2,12 +2,11 @@ package dev.inorder.consumer.apply;
 
 import static java.util.stream.Collectors.toMap;
 
-import dev.inorder.consumer.apply.Applier.ApplyEvent;
+import dev.inorder.consumer.model.ApplyRun;
+import dev.inorder.consumer.model.Effect;
 import dev.inorder.consumer.model.InboxEntry;
 import dev.inorder.consumer.model.Projection;
-import dev.inorder.consumer.model.Projection.ApplyRun;
-import dev.inorder.consumer.model.Projection.Effect;
-import dev.inorder.consumer.model.Projection.StepOutcome;
+import dev.inorder.consumer.model.StepOutcome;
 import dev.inorder.consumer.store.ProjectionDataTable;
 import dev.inorder.consumer.store.ProjectionTable;
 import dev.inorder.event.Event;

@@ -1,11 +1,11 @@
 package dev.inorder.consumer.inbox;
 
+import dev.inorder.consumer.continuity.Provenance;
+import dev.inorder.consumer.model.EventContext;
 import dev.inorder.consumer.model.InboxEntry;
-import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.model.InboxEntry.Filter;
-import dev.inorder.consumer.model.Provenance;
-import dev.inorder.consumer.model.Provenance.UnknownSource;
 import dev.inorder.consumer.model.ReceiveOutcome;
+import dev.inorder.consumer.model.UnknownSource;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
@@ -20,8 +20,9 @@ public interface Inbox {
    * Decides on each event in its order, as if it had come alone, and keeps those accepted.
    *
    * @param contexts what came beside them, for those of which anything is known
-   * @param from where they are from; an inbox is of the first source that it keeps an event of
-   * @throws UnknownSource if it is of another source, or they are from an epoch that is over
+   * @param from their producer; the inbox belongs to the first one that it stores an event of
+   * @throws UnknownSource if the inbox belongs to another source, or the events are outdated by a
+   *     restore
    */
   List<ReceiveOutcome> receive(
       List<Event> events, Map<EventId, EventContext> contexts, Provenance from);

@@ -1,11 +1,11 @@
 package dev.inorder.consumer.inbox;
 
 import dev.inorder.consumer.api.ConsumerJson;
+import dev.inorder.consumer.continuity.Provenance;
+import dev.inorder.consumer.model.EventContext;
 import dev.inorder.consumer.model.InboxEntry;
-import dev.inorder.consumer.model.InboxEntry.EventContext;
-import dev.inorder.consumer.model.Provenance;
-import dev.inorder.consumer.model.Provenance.UnknownSource;
 import dev.inorder.consumer.model.ReceiveOutcome;
+import dev.inorder.consumer.model.UnknownSource;
 import dev.inorder.consumer.source.SourceRoutes;
 import dev.inorder.event.CloudEvent;
 import dev.inorder.event.DeliveredEvent;
@@ -25,12 +25,12 @@ import dev.inorder.flowtypes.HttpInterventions;
 import dev.inorder.flowtypes.HttpQueries;
 import dev.inorder.flowtypes.JsonRequests;
 import dev.inorder.kit.http.Paging;
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import dev.inorder.kit.http.Timestamp;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -198,7 +198,7 @@ public record InboxRoutes(Inbox inbox, Received received) {
         .find(event)
         .map(entry -> Response.json(200, ConsumerJson.entry(entry)))
         .orElseThrow(() ->
-            new Refused(
+            new RequestRejected(
                 ProblemCode.NOT_FOUND.problem(
                     "event %s is not in the inbox; if it is archived, GET /inbox?flow_id= lists it, and if it was deleted by retention or erasure, GET /projection/{flow_id} shows its flow's base"
                         .formatted(event))));

@@ -1,6 +1,5 @@
 package dev.inorder.consumer.inbox;
 
-import dev.inorder.consumer.inbox.Inbox.InboxLimits;
 import dev.inorder.consumer.model.InboxEntry;
 import dev.inorder.consumer.model.Projection;
 import dev.inorder.consumer.model.ReceiveOutcome;
@@ -18,8 +17,6 @@ import dev.inorder.event.StoredBody;
 import dev.inorder.types.FlowType;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /**
  * Decides from its envelope whether a received event is new, a duplicate or a conflict. The first
@@ -36,7 +33,10 @@ public final class ReceiveRule {
    * @param capacity what capacity there is for it
    */
   public static ReceiveOutcome decide(
-      Event event, Optional<InboxEntry> recorded, Optional<EventId> holder, Capacity capacity) {
+      Event event,
+      Optional<InboxEntry> recorded,
+      Optional<EventId> holder,
+      InboxCapacity capacity) {
     if (recorded.isPresent()) {
       var entry = recorded.get();
       return entry.body().equals(event.body())
@@ -57,10 +57,11 @@ public final class ReceiveRule {
   }
 
   /**
-   * The rule that comes first, for an event that cannot be compared because one of the two is
-   * deleted.
+   * The rule that comes first. It covers an event that cannot be compared with the inbox's event at
+   * its seq, because that one is deleted or either is a base.
    *
-   * @param applied the event's flow, if that is applied up to its seq
+   * @param applied the event's flow, if that is applied up to its seq. If no stored event then
+   *     holds that seq, it was deleted
    * @param isSeqReused whether the commit times suggest a restore between the deleted event and
    *     this one
    */
@@ -73,7 +74,8 @@ public final class ReceiveRule {
     if (isDeleted
         && event.kind().isErasure()
         && !applied.get().standing().equals(FlowType.ERASED)) {
-      // The flow went on with other events here, so nothing would be erased.
+      // This inbox has had another event at the erasure's seq. Dropping the erasure as a duplicate
+      // would keep the flow's payloads.
       return Optional.of(new SequenceConflict(event, holder.orElse(event.eventId())));
     }
     if (isDeleted && !event.kind().isBase() && isSeqReused.getAsBoolean()) {
@@ -87,31 +89,5 @@ public final class ReceiveRule {
               applied.isPresent() ? InboxState.APPLIED : InboxState.PENDING));
     }
     return Optional.empty();
-  }
-
-  /**
-   * What room one more event finds in the inbox. The two that are dear to look up are looked up
-   * only where they count.
-   *
-   * @param waiting events that are not yet applied
-   * @param waitingOfFlow those of the event's flow; a count that may stop at the limit
-   * @param projection how far the event's flow is applied
-   */
-  public record Capacity(
-      InboxLimits limits,
-      long waiting,
-      LongSupplier waitingOfFlow,
-      Supplier<Projection> projection) {
-
-    /** The next step of a flow always has room: it is what the others wait for. */
-    boolean isFor(Event event) {
-      return !isFull() || event.kind().isBase() || event.seq() == projection.get().nextSeq();
-    }
-
-    private boolean isFull() {
-      boolean mayFlowBeFull = waiting >= limits.flow();
-      return waiting >= limits.inbox()
-          || (mayFlowBeFull && waitingOfFlow.getAsLong() >= limits.flow());
-    }
   }
 }

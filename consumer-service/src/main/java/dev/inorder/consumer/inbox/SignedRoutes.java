@@ -4,11 +4,11 @@ import dev.inorder.event.CloudEvent;
 import dev.inorder.event.Limits;
 import dev.inorder.event.Seal;
 import dev.inorder.event.SealingSecret;
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,7 @@ public record SignedRoutes(Optional<Supplier<List<SealingSecret>>> secrets, Inst
 
   private void check(Request request, int limit, List<SealingSecret> known) {
     if (InboxRoutes.isBinaryCloudEvent(request)) {
-      throw new Refused(
+      throw new RequestRejected(
           ProblemCode.UNAUTHORIZED.problem(
               "a signature does not cover ce- headers; send the CloudEvent in structured mode"));
     }
@@ -49,7 +49,7 @@ public record SignedRoutes(Optional<Supplier<List<SealingSecret>>> secrets, Inst
           "webhook-signature must be made with a secret in CONSUMER_SECRETS, and webhook-timestamp must be within %d minutes of the consumer's clock"
               .formatted(Seal.WINDOW.toMinutes());
       var hint = request.header("Content-Encoding").map(ignored -> "; sign the uncompressed body");
-      throw new Refused(ProblemCode.UNAUTHORIZED.problem(detail + hint.orElse("")));
+      throw new RequestRejected(ProblemCode.UNAUTHORIZED.problem(detail + hint.orElse("")));
     }
   }
 }

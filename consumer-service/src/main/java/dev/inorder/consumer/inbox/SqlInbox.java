@@ -1,18 +1,16 @@
 package dev.inorder.consumer.inbox;
 
+import dev.inorder.consumer.continuity.Provenance;
+import dev.inorder.consumer.continuity.SqlDelivery;
 import dev.inorder.consumer.inbox.Inbox.InboxLimits;
-import dev.inorder.consumer.inbox.ReceiveRule.Capacity;
+import dev.inorder.consumer.model.EventContext;
 import dev.inorder.consumer.model.InboxEntry;
-import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.model.InboxEntry.Filter;
 import dev.inorder.consumer.model.OperatorAction;
-import dev.inorder.consumer.model.Provenance;
 import dev.inorder.consumer.model.ReceiveOutcome;
 import dev.inorder.consumer.model.ReceiveOutcome.Accepted;
-import dev.inorder.consumer.model.ReceiveOutcome.Duplicate;
+import dev.inorder.consumer.model.UnknownSource;
 import dev.inorder.consumer.source.OriginStore;
-import dev.inorder.consumer.store.BaseTable;
-import dev.inorder.consumer.store.DoubtfulDuplicateTable;
 import dev.inorder.consumer.store.EvictedTable;
 import dev.inorder.consumer.store.InboxTable;
 import dev.inorder.consumer.store.OperatorActionTable;
@@ -24,7 +22,6 @@ import dev.inorder.event.Base;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
-import dev.inorder.event.InboxState;
 import dev.inorder.event.Signature;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
@@ -33,7 +30,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +38,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
-import java.util.function.BooleanSupplier;
 import java.util.function.ToLongBiFunction;
 
 /**
@@ -81,8 +76,8 @@ public record SqlInbox(
   }
 
   /**
-   * Receives in the caller's transaction. After a refusal, the later events of the same flow find
-   * the inbox full.
+   * Receives in the caller's transaction. Once an event is rejected, so are the later ones of its
+   * flow, because the reader will fetch them again from that seq.
    */
   public List<ReceiveOutcome> receiveInOrder(
       Transaction tx,
@@ -107,62 +102,50 @@ public record SqlInbox(
       Map<EventId, EventContext> contexts,
       Provenance from,
       Optional<InOrder> inOrder) {
-    Optional<Set<FlowId>> stopped = inOrder.map(ignored -> new HashSet<>());
     tx.reusePlans();
-    boolean isSourceKnown = SourceTable.require(tx, from);
+    boolean isSourceKnown = SourceTable.require(tx, from.source());
+    var delivery =
+        switch (SqlDelivery.check(tx, from)) {
+          case SqlDelivery.Superseded(var why) -> throw new UnknownSource(why);
+          case SqlDelivery.Current current -> current;
+        };
     var now = clock.instant();
     SqlUnreachableEvents.evict(tx, events, now);
     var batch = new SqlReceiveBatch(tx, events, inOrder.filter(InOrder::areNew).isPresent());
     List<ReceiveOutcome> outcomes = new ArrayList<>();
-    Map<Event, Instant> uncompared = new LinkedHashMap<>();
+    Set<FlowId> stopped = new HashSet<>();
     long waiting = countWaiting.applyAsLong(tx, events.size());
     for (var event : events) {
-      if (stopped.filter(flows -> flows.contains(event.flowId())).isPresent()) {
-        outcomes.add(new ReceiveOutcome.InboxFull(event.eventId()));
-        continue;
-      }
-      var capacity = capacity(tx, batch, event.flowId(), waiting);
-      var recorded = batch.recorded(tx, event);
-      var holder = batch.holder(event);
       var context = contexts.getOrDefault(event.eventId(), EventContext.UNKNOWN);
-      BooleanSupplier isSeqReused =
-          () ->
-              from.conflictsBefore(event.eventId(), context)
-                  .filter(
-                      time -> BaseTable.wasCommittedBefore(tx, event.flowId(), event.seq(), time))
-                  .isPresent();
-      var ofDeleted = ReceiveRule.ofDeleted(event, holder, batch.applied(event), isSeqReused);
-      if (ofDeleted.filter(SqlInbox::isHere).isPresent() && !event.kind().isBase()) {
-        context.committedAt().ifPresent(time -> uncompared.put(event, time));
-      }
       var outcome =
-          ofDeleted.orElseGet(() -> ReceiveRule.decide(event, recorded, holder, capacity));
-      if (outcome instanceof ReceiveOutcome.IdConflict
-          && EvictedTable.recognise(tx, recorded.orElseThrow(), event)) {
-        outcome = new Duplicate(event.eventId(), event.digest(), InboxState.APPLIED);
-      }
-      if (outcome instanceof Accepted(var accepted)) {
-        var entry = SqlReceiveBatch.pending(accepted, context, now);
-        boolean isApplied = inOrder.filter(page -> page.applies.test(accepted, entry)).isPresent();
+          stopped.contains(event.flowId())
+              ? new ReceiveOutcome.InboxFull(event.eventId())
+              : batch.decide(
+                  event,
+                  capacity(tx, batch, event.flowId(), waiting),
+                  () -> delivery.isSeqReused(event, context));
+      if (outcome instanceof Accepted) {
+        var entry = SqlReceiveBatch.pending(event, context, now);
+        boolean isApplied = inOrder.filter(page -> page.applies.test(event, entry)).isPresent();
         batch.add(isApplied ? entry.applied() : entry);
         waiting += isApplied ? 0 : 1;
-      }
-      if (!isHere(outcome)) {
-        stopped.ifPresent(flows -> flows.add(event.flowId()));
+      } else if (inOrder.isPresent() && !outcome.isStored()) {
+        stopped.add(event.flowId());
       }
       outcomes.add(outcome);
     }
-    DoubtfulDuplicateTable.record(tx, uncompared, now);
+    delivery.recordDoubts(now);
     insert.accept(tx, batch.added());
     from.voided().forEach((event, by) -> markVoided(tx, event, by, now));
     if (!isSourceKnown) {
-      if (outcomes.stream().noneMatch(SqlInbox::isHere)) {
-        // The inbox stays unnamed, so any other source would take this mark for its own.
+      if (outcomes.stream().noneMatch(ReceiveOutcome::isStored)) {
+        // The inbox stays without a source. If it kept this sender's position, a later producer
+        // would take it for its own, and stop as restored.
         return outcomes;
       }
       from.source().ifPresent(source -> OriginStore.settle(tx, source, now));
     }
-    from.mark().ifPresent(mark -> SourceTable.keep(tx, mark));
+    delivery.finish();
     return outcomes;
   }
 
@@ -198,15 +181,11 @@ public record SqlInbox(
     }
   }
 
-  public static boolean isHere(ReceiveOutcome outcome) {
-    return outcome instanceof Accepted || outcome instanceof Duplicate;
-  }
-
-  private Capacity capacity(Transaction tx, SqlReceiveBatch batch, FlowId flow, long waiting) {
-    return new Capacity(
+  private InboxCapacity capacity(Transaction tx, SqlReceiveBatch batch, FlowId flow, long waiting) {
+    return new InboxCapacity(
         limits,
         waiting,
-        () -> batch.waiting(tx, flow, limits.flow()),
+        () -> batch.waiting(flow, limits.flow()),
         () -> ProjectionTable.get(tx, flow));
   }
 

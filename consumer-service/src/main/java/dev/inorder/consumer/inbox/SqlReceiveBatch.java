@@ -1,26 +1,30 @@
 package dev.inorder.consumer.inbox;
 
+import dev.inorder.consumer.model.EventContext;
+import dev.inorder.consumer.model.FlowSeq;
 import dev.inorder.consumer.model.InboxEntry;
-import dev.inorder.consumer.model.InboxEntry.EventContext;
-import dev.inorder.consumer.model.InboxEntry.FlowSeq;
 import dev.inorder.consumer.model.Projection;
+import dev.inorder.consumer.model.ReceiveOutcome;
+import dev.inorder.consumer.store.EvictedTable;
 import dev.inorder.consumer.store.InboxTable;
-import dev.inorder.consumer.store.InboxTable.SqlLazyEntry;
 import dev.inorder.consumer.store.ProjectionTable;
+import dev.inorder.consumer.store.SqlLazyEntry;
 import dev.inorder.consumer.store.SqlUnappliedEvents;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.InboxState;
 import dev.inorder.storage.Dialect;
-import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.TextArray;
+import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -43,21 +47,23 @@ final class SqlReceiveBatch {
   private final Map<EventId, SqlLazyEntry> events = new HashMap<>();
   private final Map<FlowSeq, EventId> holders = new HashMap<>();
   private final List<InboxEntry> archived = new ArrayList<>();
+  private final Transaction tx;
   private final List<FlowId> flows;
   private final List<InboxEntry> added = new ArrayList<>();
   private final Map<FlowId, Long> addedOfFlow = new HashMap<>();
   private final Map<FlowId, Projection> projections = new HashMap<>();
   private Map<FlowId, Long> waiting = Map.of();
 
-  SqlReceiveBatch(Snapshot view, List<Event> came, boolean areNew) {
+  SqlReceiveBatch(Transaction tx, List<Event> came, boolean areNew) {
+    this.tx = tx;
     flows = came.stream().map(Event::flowId).distinct().toList();
-    if (!areNew && (view.dialect() == Dialect.SQLITE || mayBeKnown(view, came))) {
-      for (var entry : InboxTable.findAll(view, came.stream().map(Event::eventId).toList())) {
+    if (!areNew && (tx.dialect() == Dialect.SQLITE || mayBeKnown(tx, came))) {
+      for (var entry : InboxTable.findAll(tx, came.stream().map(Event::eventId).toList())) {
         events.put(entry.header().eventId(), entry);
       }
-      InboxTable.findHolders(view, came).forEach(held -> holders.put(held.step(), held.event()));
-      archived.addAll(SqlInboxArchive.findAlike(view, came));
-      projections.putAll(ProjectionTable.findAll(view, flows));
+      InboxTable.findHolders(tx, came).forEach(held -> holders.put(held.step(), held.event()));
+      archived.addAll(SqlInboxArchive.findAlike(tx, came));
+      projections.putAll(ProjectionTable.findAll(tx, flows));
     }
   }
 
@@ -71,19 +77,30 @@ final class SqlReceiveBatch {
         .isPresent();
   }
 
-  /** What is accepted under the id of an event. */
-  Optional<InboxEntry> recorded(Snapshot view, Event event) {
+  /** Applies {@link ReceiveRule} to an event, after those that were added so far. */
+  ReceiveOutcome decide(Event event, InboxCapacity capacity, BooleanSupplier isSeqReused) {
+    var recorded = recorded(event);
+    var holder = holder(event);
+    var applied =
+        Optional.ofNullable(projections.get(event.flowId()))
+            .filter(flow -> flow.lastSeq() >= event.seq());
+    var outcome =
+        ReceiveRule.ofDeleted(event, holder, applied, isSeqReused)
+            .orElseGet(() -> ReceiveRule.decide(event, recorded, holder, capacity));
+    // An applied event whose row was damaged afterwards differs from its own redelivery.
+    return outcome instanceof ReceiveOutcome.IdConflict
+            && EvictedTable.recognise(tx, recorded.orElseThrow(), event)
+        ? new ReceiveOutcome.Duplicate(event.eventId(), event.digest(), InboxState.APPLIED)
+        : outcome;
+  }
+
+  /** The stored event that has the same ID. */
+  Optional<InboxEntry> recorded(Event event) {
     return archived(event, entry -> entry.eventId().equals(event.eventId()))
-        .or(() -> Optional.ofNullable(events.get(event.eventId())).map(entry -> entry.load(view)));
+        .or(() -> Optional.ofNullable(events.get(event.eventId())).map(row -> row.load(tx)));
   }
 
-  /** The flow of an event, if it is applied up to that seq. */
-  Optional<Projection> applied(Event event) {
-    return Optional.ofNullable(projections.get(event.flowId()))
-        .filter(flow -> flow.lastSeq() >= event.seq());
-  }
-
-  /** Which event has the place of one in its flow. */
+  /** The stored event that has the same flow and seq. */
   Optional<EventId> holder(Event event) {
     return archived(event, entry -> entry.seq() == event.seq())
         .map(InboxEntry::eventId)
@@ -91,9 +108,9 @@ final class SqlReceiveBatch {
   }
 
   /** How many events of a flow are not yet applied, counted up to a number. */
-  long waiting(Snapshot view, FlowId flow, int most) {
+  long waiting(FlowId flow, int limit) {
     if (waiting.isEmpty()) {
-      waiting = SqlUnappliedEvents.waitingOfFlows(view, flows, most);
+      waiting = SqlUnappliedEvents.waitingOfFlows(tx, flows, limit);
     }
     return waiting.getOrDefault(flow, 0L) + addedOfFlow.getOrDefault(flow, 0L);
   }
@@ -113,7 +130,7 @@ final class SqlReceiveBatch {
         false);
   }
 
-  /** Has what follows see a new row. */
+  /** Adds a row, so that a duplicate later in the same batch is recognised. */
   void add(InboxEntry entry) {
     events.put(entry.eventId(), new SqlLazyEntry(entry));
     holders.put(new FlowSeq(entry.flowId(), entry.seq()), entry.eventId());
@@ -128,7 +145,9 @@ final class SqlReceiveBatch {
     return added;
   }
 
-  /** What is archived counts in its own flow alone: since then another may have used the id. */
+  /**
+   * An archived event counts only in its own flow, because the built-in flow's IDs are then free.
+   */
   private Optional<InboxEntry> archived(Event event, Predicate<InboxEntry> isAlike) {
     return archived.stream()
         .filter(entry -> entry.flowId().equals(event.flowId()) && isAlike.test(entry))

@@ -1,18 +1,17 @@
 package dev.inorder.consumer.inspect;
 
+import dev.inorder.consumer.continuity.DoubtfulDuplicateTable;
+import dev.inorder.consumer.continuity.RestoredTypeTable;
 import dev.inorder.consumer.model.InboxTotals;
-import dev.inorder.consumer.store.DoubtfulDuplicateTable;
-import dev.inorder.consumer.store.RestoredTypeTable;
 import dev.inorder.consumer.store.SqlUnappliedEvents;
 import dev.inorder.consumer.store.StallTable;
 import dev.inorder.event.Word;
 import dev.inorder.flowtypes.StoredTime;
 import dev.inorder.storage.Database;
-import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
+import dev.inorder.storage.Sql;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.Map;
 
 /** Counts one source's events and stalled flows. */
@@ -27,14 +26,14 @@ public record OverviewStore(Database database) {
           SELECT
             accepted,
             applied,
-            (SELECT received_at FROM inbox ORDER BY position LIMIT 1),
+            (SELECT received_at FROM inbox ORDER BY position LIMIT 1) AS oldest,
             (SELECT received_at FROM inbox WHERE position = (
               SELECT min(position) FROM (
                 SELECT position FROM %1$s WHERE state <> 'applied' LIMIT ?1
               ) AS waiting
-            )),
-            (SELECT count(*) FROM (SELECT 1 FROM stall WHERE reason IS NULL LIMIT ?1) AS gap),
-            (SELECT since FROM stall WHERE reason IS NULL AND schema IS NULL ORDER BY since LIMIT 1)
+            )) AS oldest_to_apply,
+            (SELECT count(*) FROM (SELECT 1 FROM stall WHERE reason IS NULL LIMIT ?1) AS gap) AS gap_flows,
+            (SELECT since FROM stall WHERE reason IS NULL AND schema IS NULL ORDER BY since LIMIT 1) AS oldest_gap
           FROM ledgers\
           """);
 
@@ -47,14 +46,13 @@ public record OverviewStore(Database database) {
   /** What there is at this moment, found in a few milliseconds however much it is. */
   public InboxTotals totals() {
     return database.read(view -> {
-      Map<Word, Long> blocked = new HashMap<>();
-      view.list(
+      Map<Word, Long> blocked =
+          view.map(
               COUNT_BLOCKED,
-              row -> Map.entry(row.text(1), row.integer(2)),
-              InboxTotals.COUNTED_UP_TO)
-          .forEach(count -> blocked.put(StallTable.reason(count.getKey()), count.getValue()));
-      return view.find(TOTALS.in(view), row -> totals(row, blocked), InboxTotals.COUNTED_UP_TO)
-          .orElseThrow();
+              row -> StallTable.reason(row.text(1)),
+              row -> row.integer(2),
+              InboxTotals.COUNTED_UP_TO);
+      return view.one(TOTALS.in(view), row -> totals(row, blocked), InboxTotals.COUNTED_UP_TO);
     });
   }
 
@@ -77,12 +75,12 @@ public record OverviewStore(Database database) {
 
   private static InboxTotals totals(Row row, Map<Word, Long> blocked) {
     return new InboxTotals(
-        row.integer(1),
-        row.integer(2),
-        row.time(3),
-        row.time(4),
-        row.integer(5),
-        row.optionalText(6).map(StoredTime::parse),
+        row.integer("accepted"),
+        row.integer("applied"),
+        row.time("oldest"),
+        row.time("oldest_to_apply"),
+        row.integer("gap_flows"),
+        row.optionalText("oldest_gap").map(StoredTime::parse),
         blocked);
   }
 }

@@ -8,12 +8,12 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.Progress;
 import dev.inorder.flowtypes.HttpQueries;
 import dev.inorder.kit.http.Paging;
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import dev.inorder.types.FlowTypes;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +51,7 @@ public record ProjectionRoutes(
         projections
             .find(id)
             .orElseThrow(() ->
-                new Refused(
+                new RequestRejected(
                     ProblemCode.NOT_FOUND.problem("flow " + id + " has no accepted events")));
     return Response.json(200, withSubscriptions(flow));
   }

@@ -1,12 +1,12 @@
 package dev.inorder.consumer.inspect;
 
+import dev.inorder.consumer.model.Effect;
 import dev.inorder.consumer.model.FlowProgress;
 import dev.inorder.consumer.model.FlowProgress.Next;
 import dev.inorder.consumer.model.FlowProgress.Stall;
 import dev.inorder.consumer.model.InboxEntry;
 import dev.inorder.consumer.model.Projection;
-import dev.inorder.consumer.model.Projection.Effect;
-import dev.inorder.consumer.model.Projection.StepOutcome;
+import dev.inorder.consumer.model.StepOutcome;
 import dev.inorder.consumer.store.BaseTable;
 import dev.inorder.consumer.store.EffectTable;
 import dev.inorder.consumer.store.InboxTable;
@@ -200,11 +200,9 @@ public final class ProjectionStore {
   }
 
   private static Optional<Instant> since(Snapshot view, FlowId flow, Next next) {
-    return switch (next) {
-      case Next.Idle ignored -> Optional.empty();
-      case Next.Ready ignored -> Optional.empty();
-      case Next.Gap ignored -> StallTable.find(view, flow).map(Stall::since);
-      case Next.Blocked ignored -> StallTable.find(view, flow).map(Stall::since);
+    return switch (next.progress()) {
+      case IDLE, READY -> Optional.empty();
+      case GAP, BLOCKED -> StallTable.find(view, flow).map(Stall::since);
     };
   }
 

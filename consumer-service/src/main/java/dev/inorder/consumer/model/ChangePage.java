@@ -4,8 +4,6 @@ import dev.inorder.consumer.model.FlowProgress.Stall;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
 import dev.inorder.event.Mark;
-import dev.inorder.event.Word;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -40,29 +38,5 @@ public record ChangePage(
   /** Whether it says no more than the page before it. */
   public boolean isNothing() {
     return applied.isEmpty() && stalls.isEmpty() && interventions.isEmpty() && !isFromStart;
-  }
-
-  /**
-   * A flow's next event for a subscription, which is applied and is not being handled.
-   *
-   * @param since when it was applied
-   * @param reason the last error, or why the subscription is paused or down
-   */
-  public record UnhandledEvent(
-      FlowId flow,
-      long seq,
-      String subscription,
-      Cause cause,
-      Instant since,
-      Optional<String> reason) {
-
-    /** Why it is not handled. If not all flows can be reported, the earlier causes are. */
-    public enum Cause implements Word {
-      FAILING,
-      DOWN,
-      PAUSED,
-      /** It has not failed, but has waited too long: no worker runs, or a handler hangs. */
-      BEHIND
-    }
   }
 }

@@ -1,6 +1,5 @@
 package dev.inorder.consumer.model;
 
-import dev.inorder.consumer.model.Projection.StepOutcome;
 import dev.inorder.event.Damage;
 import dev.inorder.event.Deletion;
 import dev.inorder.event.EventId;
@@ -16,10 +15,10 @@ import java.util.Optional;
  */
 public record FlowExplanation(String why, List<Remedy> remedies) {
   /** An action on an event, or on the whole flow if it names none. */
-  public record Remedy(Action action, Optional<EventId> event, String advice) {}
+  public record Remedy(RemedyAction action, Optional<EventId> event, String advice) {}
 
   /** The commands that can help. {@code CHECK} and {@code REPAIR} are run at the producer. */
-  public enum Action implements Word {
+  public enum RemedyAction implements Word {
     RETRY,
     VOID,
     EVICT,
@@ -43,7 +42,7 @@ public record FlowExplanation(String why, List<Remedy> remedies) {
           "The producer has deleted the flow's next events, and sent their base %s instead: history_gone."
               .formatted(event),
           List.of(
-              Action.VOID.on(
+              RemedyAction.VOID.on(
                   event,
                   "Restore a backup of this consumer that has those events. Or void the base: the flow continues from its state, and no subscription ever gets them.")));
     }
@@ -53,11 +52,12 @@ public record FlowExplanation(String why, List<Remedy> remedies) {
             .strip(),
         step.reason().equals(Damage.DAMAGED)
             ? List.of(
-                Action.EVICT.on(event, "Evict the damaged copy, so that it is delivered again."))
+                RemedyAction.EVICT.on(
+                    event, "Evict the damaged copy, so that it is delivered again."))
             : List.of(
-                Action.RETRY.onFlow(
+                RemedyAction.RETRY.onFlow(
                     "If the flow type or its schema support is wrong, correct it and retry. An upstream's types are corrected at its producer."),
-                Action.VOID.on(event, "Or skip the event permanently.")));
+                RemedyAction.VOID.on(event, "Or skip the event permanently.")));
   }
 
   /**
@@ -78,12 +78,12 @@ public record FlowExplanation(String why, List<Remedy> remedies) {
                 .filter(entry -> entry.state() != InboxState.APPLIED)
                 .ifPresent(entry ->
                     remedies.add(
-                        Action.EVICT.on(
+                        RemedyAction.EVICT.on(
                             entry.eventId(),
                             "Evict this inbox's event, so that the producer's takes its place.")));
             var lead = remedies.isEmpty() ? "To" : "Or, to";
             remedies.add(
-                Action.ACKNOWLEDGE.onFlow(
+                RemedyAction.ACKNOWLEDGE.onFlow(
                     isSeqTaken
                         ? lead
                             + " keep this inbox's event and continue after it, acknowledge the flow. The producer's event then has no effect here, even if it is an erasure."
@@ -99,11 +99,14 @@ public record FlowExplanation(String why, List<Remedy> remedies) {
 
   private static List<Remedy> forDamage(ParkedFlow parked, boolean isSeqTaken) {
     List<Remedy> remedies = new ArrayList<>();
-    remedies.add(Action.CHECK.onFlow("At the producer, find the damaged event."));
-    parked.event().ifPresent(event -> remedies.add(Action.REPAIR.on(event, "Repair it there.")));
+    remedies.add(RemedyAction.CHECK.onFlow("At the producer, find the damaged event."));
+    parked
+        .event()
+        .ifPresent(event -> remedies.add(RemedyAction.REPAIR.on(event, "Repair it there.")));
     if (isSeqTaken || parked.reason() == ParkedFlow.Reason.DIVERGED) {
       remedies.add(
-          Action.ACKNOWLEDGE.onFlow("If the producer is sound, keep this inbox's earlier events."));
+          RemedyAction.ACKNOWLEDGE.onFlow(
+              "If the producer is sound, keep this inbox's earlier events."));
     }
     return remedies;
   }

@@ -1,6 +1,5 @@
 package dev.inorder.consumer.model;
 
-import dev.inorder.consumer.model.Projection.StepOutcome;
 import dev.inorder.event.Base;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Progress;

@@ -1,7 +1,6 @@
 package dev.inorder.consumer.model;
 
 import dev.inorder.event.Digest;
-import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.InboxState;
@@ -68,22 +67,4 @@ public record InboxEntry(
 
   /** Which entries a list shows; nothing where all are. */
   public record Filter(Optional<FlowId> flow, Optional<InboxState> state) {}
-
-  /**
-   * The metadata that travels beside an event, outside its body and digest. That of the first
-   * delivery is kept.
-   *
-   * @param trace where its advance stands in a trace
-   * @param committedAt when the producer committed it, which is stored in milliseconds
-   */
-  public record EventContext(Optional<TraceParent> trace, Optional<Instant> committedAt) {
-    public static final EventContext UNKNOWN = new EventContext(Optional.empty(), Optional.empty());
-  }
-
-  /** A place in a flow. */
-  public record FlowSeq(FlowId flow, long seq) {
-    public static FlowSeq of(Event event) {
-      return new FlowSeq(event.flowId(), event.seq());
-    }
-  }
 }

@@ -56,6 +56,10 @@ public record ParkedFlow(
     return reason != Reason.MISSING || tries > 0;
   }
 
+  public boolean hasJustStalled() {
+    return tries == (reason == Reason.MISSING ? 1 : 0);
+  }
+
   /** The cause and the remedy, for people. */
   public String detail() {
     return switch (reason) {

@@ -1,24 +1,18 @@
 package dev.inorder.consumer.model;
 
-import dev.inorder.consumer.model.Projection.Effect;
-import dev.inorder.consumer.model.Projection.StepOutcome;
-import dev.inorder.consumer.model.Projection.StepOutcome.Applied;
-import dev.inorder.consumer.model.Projection.StepOutcome.Blocked;
-import dev.inorder.consumer.model.Projection.StepOutcome.Gap;
-import dev.inorder.consumer.model.Projection.StepOutcome.Idle;
-import dev.inorder.event.ApplyWord;
+import dev.inorder.consumer.model.StepOutcome.Applied;
+import dev.inorder.consumer.model.StepOutcome.Blocked;
+import dev.inorder.consumer.model.StepOutcome.Gap;
+import dev.inorder.consumer.model.StepOutcome.Idle;
 import dev.inorder.event.Base;
 import dev.inorder.event.BlockReason;
 import dev.inorder.event.Deletion;
 import dev.inorder.event.Event;
-import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
 import dev.inorder.event.Kind;
 import dev.inorder.event.Standing;
-import dev.inorder.event.Word;
 import dev.inorder.types.FlowType;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -152,85 +146,5 @@ public record Projection(
 
   private static Blocked blocked(Event event, BlockReason reason) {
     return new Blocked(event.eventId(), event.seq(), reason);
-  }
-
-  /**
-   * The record of one applied event.
-   *
-   * @param position its place in the order in which steps were done; 0 before it has one
-   * @param held what the flow held after it
-   * @param at when it was done; nothing before it is on disk, and in old databases
-   * @param voidedTo if the event was voided, the state that this left the flow in
-   */
-  public record Effect(
-      long position,
-      EventId eventId,
-      FlowId flowId,
-      long seq,
-      Kind kind,
-      long held,
-      Optional<Instant> at,
-      Optional<String> voidedTo) {}
-
-  /** The result of trying to apply a flow's next event (protocol.md, Consumer). */
-  public sealed interface StepOutcome {
-
-    /** The event is applied, with this new projection and effect. */
-    record Applied(Projection moved, Effect effect) implements StepOutcome {}
-
-    /** The event cannot be applied, and holds up all later ones. */
-    sealed interface Stalled extends StepOutcome, ApplyRun.Stop {}
-
-    /** The event is in the inbox, but cannot be applied. */
-    record Blocked(EventId eventId, long seq, Word reason) implements Stalled {}
-
-    /** The event is missing, and a later one is in the inbox. */
-    record Gap(long waitingFor) implements Stalled {}
-
-    /** The event is an erasure, which waits until the earlier events are handled and deleted. */
-    record Erasing() implements StepOutcome, ApplyRun.Stop {}
-
-    /** Nothing beyond the last step is here. */
-    record Idle() implements StepOutcome, ApplyRun.Stop {}
-  }
-
-  /**
-   * The result of applying one flow's events.
-   *
-   * @param applied how many steps it did
-   * @param stopped why it ended; {@link Stop#word()} is the protocol's word
-   */
-  public record ApplyRun(int applied, Stop stopped) {
-
-    /** Why a run ended. */
-    public sealed interface Stop
-        permits StepOutcome.Stalled, StepOutcome.Erasing, StepOutcome.Idle, Limit {
-      default ApplyWord word() {
-        return switch (this) {
-          case StepOutcome.Blocked ignored -> ApplyWord.BLOCKED;
-          case StepOutcome.Gap ignored -> ApplyWord.GAP;
-          case StepOutcome.Erasing ignored -> ApplyWord.IDLE;
-          case StepOutcome.Idle ignored -> ApplyWord.IDLE;
-          case Limit ignored -> ApplyWord.LIMIT;
-        };
-      }
-    }
-
-    /** The run has reached its limit of events. */
-    public record Limit() implements Stop {}
-
-    /** A flow that a run over all left short of idle. */
-    public record Unfinished(FlowId flow, ApplyRun run) {}
-
-    /**
-     * The result of applying the events of all flows.
-     *
-     * @param stopped limit where the steps ran out; else blocked or gap where any flow is, in that
-     *     order; else idle
-     * @param unfinished the first {@value RunOverAll#MOST_UNFINISHED} flows that are not idle
-     */
-    public record RunOverAll(int applied, ApplyWord stopped, List<Unfinished> unfinished) {
-      public static final int MOST_UNFINISHED = 500;
-    }
   }
 }

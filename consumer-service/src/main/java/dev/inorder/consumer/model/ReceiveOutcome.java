@@ -22,6 +22,11 @@ public sealed interface ReceiveOutcome {
     };
   }
 
+  /** Whether the inbox has the event now, or has had it. */
+  default boolean isStored() {
+    return this instanceof Accepted || this instanceof Duplicate;
+  }
+
   /** The body is not an event. */
   record InvalidEvent(List<Fault> faults) implements ReceiveOutcome {}
 

@@ -2,12 +2,13 @@ package dev.inorder.consumer.progress;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.consumer.api.ConsumerJson;
+import dev.inorder.consumer.continuity.BookmarkStore;
 import dev.inorder.consumer.source.OriginStore;
 import dev.inorder.consumer.source.SourceRoutes;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -2,14 +2,14 @@ package dev.inorder.consumer.progress;
 
 import static java.util.Comparator.comparing;
 
-import dev.inorder.consumer.model.ChangePage.UnhandledEvent;
-import dev.inorder.consumer.model.ChangePage.UnhandledEvent.Cause;
+import dev.inorder.consumer.model.UnhandledEvent;
+import dev.inorder.consumer.model.UnhandledEvent.Cause;
 import dev.inorder.consumer.subscription.definition.Backlog.Failure;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.consumer.subscription.queue.SqlQueuedEvents;
 import dev.inorder.event.FlowId;
-import dev.inorder.kit.service.SteadyClock.Elapsed;
+import dev.inorder.kit.service.Elapsed;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Row;

@@ -1,6 +1,6 @@
 package dev.inorder.consumer.progress;
 
-import dev.inorder.consumer.model.ChangePage.UnhandledEvent;
+import dev.inorder.consumer.model.UnhandledEvent;
 import dev.inorder.event.Digest;
 import java.time.Duration;
 import java.util.List;

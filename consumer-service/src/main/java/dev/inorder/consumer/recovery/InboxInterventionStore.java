@@ -1,6 +1,6 @@
 package dev.inorder.consumer.recovery;
 
-import dev.inorder.consumer.apply.Applier.ApplyEvent;
+import dev.inorder.consumer.apply.ApplyEvent;
 import dev.inorder.consumer.apply.SqlApplier;
 import dev.inorder.consumer.model.InboxEntry;
 import dev.inorder.consumer.model.OperatorAction;

@@ -1,14 +1,20 @@
 package dev.inorder.consumer.registry;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.inorder.consumer.api.ConsumerJson;
+import com.fasterxml.jackson.core.StreamWriteFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.consumer.source.SourceRoutes;
-import dev.inorder.kit.http.Problem.Refused;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Set;
 
@@ -19,8 +25,16 @@ import java.util.Set;
  * @param others the keys of the additional sources, at least one
  */
 record OmittedSource(List<String> others, First first, Other other) {
-  private static final String LIST = "{\"items\":[";
-  private static final String EMPTY_LIST = LIST + "]";
+  /** A flow type's numbers must keep their spelling. */
+  private static final JsonMapper JSON =
+      JsonMapper.builder()
+          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+          .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
+          .build();
+
+  /** An empty list is shorter than this, so a full page need not be parsed. */
+  private static final int SHORT_BYTES = 1_000;
 
   /** The statuses that say that a flow or event is not there, or not as the request expects. */
   private static final Set<Integer> MISSES = Set.of(404, 409);
@@ -48,15 +62,16 @@ record OmittedSource(List<String> others, First first, Other other) {
 
   /** The response while the first pipeline has a source or events. */
   Response fromFirst() throws InterruptedException {
-    return withOthers(EMPTY_LIST);
+    var response = askFirst();
+    return isMiss(response) || isEmptyList(response) ? withOthers(response) : response;
   }
 
   /** The response while nothing has been delivered to the first pipeline. */
   Response fromOthers(Route route, Request request) throws InterruptedException {
     if (isShared(route, request)) {
-      var shared = withOthers(LIST);
-      if (others.size() > 1 || (shared.status() != 404 && !startsWith(shared, EMPTY_LIST))) {
-        return shared;
+      var shared = askFirst();
+      if (others.size() > 1 || (shared.status() != 404 && !isEmptyList(shared))) {
+        return isMiss(shared) || document(shared).has("items") ? withOthers(shared) : shared;
       }
     }
     if (others.size() > 1) {
@@ -71,35 +86,46 @@ record OmittedSource(List<String> others, First first, Other other) {
         || (route.path().equals("/acts") && !request.query().containsKey("flow_id"));
   }
 
-  /** Names the other sources in a miss, and in a list that begins with this text. */
-  private Response withOthers(String list) throws InterruptedException {
-    Response response;
+  private Response askFirst() throws InterruptedException {
     try {
-      response = first.respond();
-    } catch (Refused e) {
+      return first.respond();
+    } catch (RequestRejected e) {
       if (!MISSES.contains(e.problem().status())) {
         throw e;
       }
-      response = e.problem().answer();
+      return e.problem().answer();
     }
-    if (!MISSES.contains(response.status()) && !startsWith(response, list)) {
-      return response;
-    }
-    var body = new String(response.body(), UTF_8);
-    var keys = ConsumerJson.object().arrayNode();
-    others.forEach(keys::add);
-    return Response.text(
-        response.status(),
-        response.type(),
-        body.substring(0, body.length() - 1) + ",\"other_sources\":" + keys + "}");
   }
 
-  private static boolean startsWith(Response response, String text) {
-    var body = response.body();
-    return new String(body, 0, Math.min(body.length, text.length()), UTF_8).equals(text);
+  private static boolean isMiss(Response response) {
+    return MISSES.contains(response.status());
   }
 
-  private Refused ambiguous() {
+  private static boolean isEmptyList(Response response) {
+    return response.body().length < SHORT_BYTES
+        && document(response).path("items") instanceof ArrayNode items
+        && items.isEmpty();
+  }
+
+  private Response withOthers(Response response) {
+    var body = (ObjectNode) document(response);
+    others.forEach(body.putArray("other_sources")::add);
+    try {
+      return Response.text(response.status(), response.type(), JSON.writeValueAsString(body));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static JsonNode document(Response response) {
+    try {
+      return JSON.readTree(response.body());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private RequestRejected ambiguous() {
     var choices = "?source=" + String.join(" or ?source=", others);
     var problem =
         Request.invalid(
@@ -108,6 +134,6 @@ record OmittedSource(List<String> others, First first, Other other) {
             .problem();
     // Released commands recognize a consumer by the member items in the response to GET /inbox.
     others.forEach(problem.members().putArray("items")::add);
-    return new Refused(problem);
+    return new RequestRejected(problem);
   }
 }

@@ -2,18 +2,20 @@ package dev.inorder.consumer.registry;
 
 import static dev.inorder.consumer.source.SourceRoutes.SOURCE;
 
+import dev.inorder.consumer.continuity.KnownSourceStore;
 import dev.inorder.consumer.source.OriginStore;
 import dev.inorder.consumer.source.SourceRoutes;
 import dev.inorder.consumer.subscription.Subscriptions;
+import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.queue.QueueStore;
-import dev.inorder.consumer.subscription.queue.SubscriptionRunners.Sources;
+import dev.inorder.consumer.subscription.queue.Sources;
 import dev.inorder.consumer.upstream.Upstream;
 import dev.inorder.event.SourceId;
 import dev.inorder.flowtypes.SqlFlowTypes;
 import dev.inorder.kit.database.DatabaseUnusable;
-import dev.inorder.kit.http.Problem.Refused;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.storage.Database;
@@ -42,6 +44,7 @@ public final class SourceRegistry<P extends SourceRegistry.Pipeline>
   private final P first;
   private final SourceFaults faults;
   private final KnownSourceStore known;
+  private final SubscriptionStore subscriptions;
   private final AdditionalSources<P> others;
 
   /** The parts of one source that the registry uses. The wiring implements it. */
@@ -70,7 +73,8 @@ public final class SourceRegistry<P extends SourceRegistry.Pipeline>
   /** Takes over the first pipeline. The function opens an additional one, given its key. */
   public SourceRegistry(
       P first, Function<String, P> opener, SubscriptionStore subscriptions, Logger log) {
-    this.known = new KnownSourceStore(first.database(), subscriptions);
+    this.known = new KnownSourceStore(first.database());
+    this.subscriptions = subscriptions;
     this.first = first;
     this.faults =
         new SourceFaults((source, cause) ->
@@ -83,9 +87,13 @@ public final class SourceRegistry<P extends SourceRegistry.Pipeline>
             cause -> log.warn("failed to bring the additional sources up to date", cause));
   }
 
+  private void recordLoss(String source, QueueStore queue) {
+    subscriptions.list().forEach(each -> queue.accounting(each).add(Miss.ofLostSource(source)));
+  }
+
   private P remembered(String source, P pipeline) {
     try {
-      known.remember(source, pipeline.database(), pipeline.queue());
+      known.remember(source, pipeline.database(), () -> recordLoss(source, pipeline.queue()));
       return pipeline;
     } catch (RuntimeException e) {
       pipeline.close();
@@ -107,13 +115,13 @@ public final class SourceRegistry<P extends SourceRegistry.Pipeline>
     }
     expected.stream()
         .filter(source -> !others.has(source))
-        .forEach(source -> known.forget(source, first.queue()));
+        .forEach(source -> known.forget(source, () -> recordLoss(source, first.queue())));
   }
 
   /**
    * Takes the events of a source from now on.
    *
-   * @throws Refused if it cannot get a database
+   * @throws RequestRejected if it cannot get a database
    */
   public void add(SourceId source) {
     try {
@@ -132,7 +140,7 @@ public final class SourceRegistry<P extends SourceRegistry.Pipeline>
   /**
    * The pipeline that an upstream is read into.
    *
-   * @throws Refused if it cannot be opened
+   * @throws RequestRejected if it cannot be opened
    */
   public P of(Upstream upstream) {
     return upstream.source().map(this::pipeline).orElseGet(() -> open(upstream.name()));
@@ -299,7 +307,7 @@ public final class SourceRegistry<P extends SourceRegistry.Pipeline>
     return Optional.ofNullable(others.bySource().get(name)).orElseThrow(() -> unusable(name));
   }
 
-  private Refused unusable(String source) {
+  private RequestRejected unusable(String source) {
     return SourceRoutes.unusable(source, unusable().getOrDefault(source, "see the log"));
   }
 

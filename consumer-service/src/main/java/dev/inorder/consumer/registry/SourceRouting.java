@@ -6,11 +6,11 @@ import dev.inorder.consumer.registry.SourceRegistry.Pipeline;
 import dev.inorder.consumer.source.SourceRoutes;
 import dev.inorder.consumer.subscription.Subscriptions;
 import dev.inorder.flowtypes.FlowTypeRoutes;
-import dev.inorder.kit.http.Problem.Refused;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import dev.inorder.kit.service.Memo;
 import dev.inorder.storage.SqlFailure;
 import java.util.List;
@@ -76,7 +76,7 @@ public record SourceRouting<P extends Pipeline>(SourceRegistry<P> pipelines) {
       if (pipelines.pipeline(request).equals(pipeline)) {
         return answer;
       }
-    } catch (Refused e) {
+    } catch (RequestRejected e) {
       if (pipelines.pipeline(request).equals(pipeline)) {
         throw e;
       }

@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.event.FlowId;
-import dev.inorder.flowtypes.retention.Cut.Hold;
-import dev.inorder.flowtypes.retention.Cut.StoredStep;
+import dev.inorder.flowtypes.retention.Hold;
+import dev.inorder.flowtypes.retention.StoredStep;
 import dev.inorder.storage.Snapshot;
 import java.util.HashMap;
 import java.util.List;

@@ -2,11 +2,11 @@ package dev.inorder.consumer.source;
 
 import dev.inorder.consumer.api.ConsumerJson;
 import dev.inorder.kit.http.Problem;
-import dev.inorder.kit.http.Problem.Refused;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -51,7 +51,7 @@ public final class IdentityRoutes {
     var own = read();
     if (!meant.equals(own)) {
       var detail = "the request is for another consumer, and this is consumer " + own;
-      throw new Refused(
+      throw new RequestRejected(
           new Problem(
               409, "another_consumer", "Another consumer", detail + "; nothing was written"));
     }

@@ -1,5 +1,6 @@
 package dev.inorder.consumer.source;
 
+import dev.inorder.consumer.continuity.MarkTable;
 import dev.inorder.consumer.store.InboxTable;
 import dev.inorder.consumer.store.SourceTable;
 import dev.inorder.event.Mark;
@@ -67,7 +68,7 @@ public final class OriginStore {
 
   /** The latest mark that came with events, if any came with one. */
   public Optional<Mark> latest() {
-    return database.read(SourceTable::latest);
+    return database.read(MarkTable::latest);
   }
 
   /** Whether the inbox belongs to this source, or to none yet. */

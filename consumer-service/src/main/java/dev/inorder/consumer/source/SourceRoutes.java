@@ -5,12 +5,12 @@ import dev.inorder.consumer.api.ConsumerJson;
 import dev.inorder.event.Mark;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.http.Problem;
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -54,14 +54,14 @@ public record SourceRoutes(Supplier<List<Listed>> origins, Consumer<SourceId> ad
   }
 
   /** The refusal of events whose source is none of ours. */
-  public static Refused unknown(String why) {
+  public static RequestRejected unknown(String why) {
     var detail = why + "; nothing was written";
-    return new Refused(new Problem(403, "unknown_source", "Unknown source", detail));
+    return new RequestRejected(new Problem(403, "unknown_source", "Unknown source", detail));
   }
 
   /** The refusal of a request for a source whose database cannot be opened or created. */
-  public static Refused unusable(String source, String cause) {
-    return new Refused(
+  public static RequestRejected unusable(String source, String cause) {
+    return new RequestRejected(
         ProblemCode.STORAGE_UNAVAILABLE.problem(
             "source %s is unusable: %s".formatted(source, cause)));
   }

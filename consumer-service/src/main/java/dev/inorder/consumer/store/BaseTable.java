@@ -5,10 +5,10 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
 import dev.inorder.event.Standing;
 import dev.inorder.flowtypes.retention.Cut;
-import dev.inorder.kit.service.SteadyClock.Elapsed;
-import dev.inorder.storage.Dialect.Sql;
+import dev.inorder.kit.service.Elapsed;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Sql;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.List;
@@ -49,15 +49,6 @@ public final class BaseTable {
           WHERE flow_id = projection.flow_id AND seq > coalesce(projection.base_seq, 0) AND seq < %1$s
         UNION ALL SELECT projection.base_committed_at WHERE projection.base_seq IS NOT NULL
       ) AS deleted)\
-      """;
-
-  /**
-   * An event that this inbox has not deleted itself was replaced by the base in the next effect.
-   */
-  private static final String WAS_COMMITTED_BEFORE =
-      """
-      SELECT 1 FROM projection WHERE flow_id = ?1 AND ?3 > CASE WHEN base_seq >= ?2 THEN base_committed_at
-        ELSE (SELECT at FROM effect WHERE flow_id = ?1 AND seq >= ?2 ORDER BY seq LIMIT 1) END\
       """;
 
   /** Without a join, which might read the whole table. */
@@ -101,11 +92,6 @@ public final class BaseTable {
         row -> new FlowId(row.text(1)),
         BaseTable::base,
         flows.stream().map(FlowId::value).toList());
-  }
-
-  /** Whether the deleted event at a seq is known to be older than some time. */
-  public static boolean wasCommittedBefore(Snapshot view, FlowId flow, long seq, Instant time) {
-    return view.exists(WAS_COMMITTED_BEFORE, flow.value(), seq, time.toEpochMilli());
   }
 
   /** Moves the bases. Their events must still be stored. */

@@ -1,14 +1,14 @@
 package dev.inorder.consumer.store;
 
-import dev.inorder.consumer.model.Projection.Effect;
-import dev.inorder.consumer.model.Projection.StepOutcome.Applied;
+import dev.inorder.consumer.model.Effect;
+import dev.inorder.consumer.model.StepOutcome.Applied;
 import dev.inorder.event.Damage;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
-import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Sql;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.List;
@@ -59,7 +59,6 @@ public final class EffectTable {
 
   private static final String POSITION_AT =
       "SELECT position FROM effect WHERE coalesce(at, 0) <= ? ORDER BY position DESC LIMIT 1";
-  private static final String FIND_EVENT = "SELECT event_id FROM effect WHERE position = ?";
 
   private static final String MARK_VOIDED =
       "UPDATE effect SET voided_to = ? WHERE flow_id = ? AND seq = ?";
@@ -84,7 +83,7 @@ public final class EffectTable {
   }
 
   /** The position of the last effect that is not newer than a time, or 0. */
-  static long positionAt(Snapshot view, long millis) {
+  public static long positionAt(Snapshot view, long millis) {
     return view.find(POSITION_AT, row -> row.integer(1), millis).orElse(0L);
   }
 
@@ -108,18 +107,6 @@ public final class EffectTable {
     return flow.isPresent()
         ? view.list(LIST_OF_FLOW, EffectTable::effect, flow.get().value(), after, limit)
         : view.list(LIST, EffectTable::effect, after, limit);
-  }
-
-  /**
-   * Returns a fingerprint of the effect at a position, which reveals an unnoticed restore; {@code
-   * 0} if there is none.
-   */
-  public static String markOf(Snapshot view, long position) {
-    return view.find(FIND_EVENT, row -> markOf(row.text(1)), position).orElse("0");
-  }
-
-  public static String markOf(String eventId) {
-    return Integer.toHexString(eventId.hashCode());
   }
 
   private static Effect effect(Row row) {

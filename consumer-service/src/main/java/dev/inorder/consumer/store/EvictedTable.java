@@ -77,8 +77,7 @@ public final class EvictedTable {
     if (entry.state() != InboxState.APPLIED || !entry.names(event) || !entry.isDamaged()) {
       return false;
     }
-    boolean isEvicted =
-        tx.find(IS_EVICTED, ignored -> true, entry.position(), entry.body()).isPresent();
+    boolean isEvicted = tx.exists(IS_EVICTED, entry.position(), entry.body());
     boolean isSame = SqlAppliedHistory.includes(tx, event).orElse(isEvicted);
     if (isSame && isEvicted) {
       REPLACE.forEach(sql -> tx.change(sql, event.body(), entry.position()));
@@ -102,13 +101,12 @@ public final class EvictedTable {
       Snapshot view, Optional<FlowId> flow, long after, int limit) {
     var keys = view.list(SIZES, PageKey::read, flow.map(FlowId::value), after, limit);
     var page = new ByteBudget().take(keys, PageKey::bytes);
-    return page.stream()
-        .map(key -> view.find(FIND, EvictedTable::evicted, key.position()).orElseThrow())
-        .toList();
+    return page.stream().map(key -> view.one(FIND, EvictedTable::evicted, key.position())).toList();
   }
 
   private static OperatorAction.Evicted evicted(Row row) {
-    return new OperatorAction.Evicted(OperatorActionTable.act(row), row.text(12), row.text(13));
+    return new OperatorAction.Evicted(
+        OperatorActionTable.act(row), row.text("state"), row.text("body"));
   }
 
   /** Tells by a flow's history digest which event was applied where the stored body is damaged. */

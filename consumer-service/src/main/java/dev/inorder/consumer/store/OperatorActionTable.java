@@ -1,7 +1,7 @@
 package dev.inorder.consumer.store;
 
+import dev.inorder.consumer.model.FlowSeq;
 import dev.inorder.consumer.model.InboxEntry;
-import dev.inorder.consumer.model.InboxEntry.FlowSeq;
 import dev.inorder.consumer.model.OperatorAction;
 import dev.inorder.consumer.model.OperatorAction.What;
 import dev.inorder.event.Digest;
@@ -141,17 +141,18 @@ public final class OperatorActionTable {
 
   static OperatorAction act(Row row) {
     return new OperatorAction(
-        row.integer(1),
-        Instant.ofEpochMilli(row.integer(2)),
-        Word.parse(What.class, row.text(3)).orElseThrow(),
-        row.optionalText(4).map(FlowId::new),
-        row.optionalText(5).map(Integer::valueOf),
-        new Signature(row.text(6), row.text(7)),
-        row.optionalText(8)
+        row.integer("position"),
+        Instant.ofEpochMilli(row.integer("at")),
+        Word.parse(What.class, row.text("act")).orElseThrow(),
+        row.optionalText("flow_id").map(FlowId::new),
+        row.optionalText("schema").map(Integer::valueOf),
+        new Signature(row.text("actor"), row.text("reason")),
+        row.optionalText("event_id")
             .map(id ->
                 new OperatorAction.Target(
-                    new EventId(id), row.integer(9), new Digest(row.text(10)))),
-        row.optionalText(11)
-            .map(name -> new OperatorAction.Handler(name, row.optionalText(9).map(Long::valueOf))));
+                    new EventId(id), row.integer("seq"), new Digest(row.text("digest")))),
+        row.optionalText("subscription")
+            .map(name ->
+                new OperatorAction.Handler(name, row.optionalText("seq").map(Long::valueOf))));
   }
 }

@@ -1,7 +1,5 @@
 package dev.inorder.consumer.store;
 
-import static java.util.stream.Collectors.toMap;
-
 import dev.inorder.consumer.model.FlowProgress;
 import dev.inorder.consumer.model.Projection;
 import dev.inorder.event.Event;
@@ -43,8 +41,7 @@ ON CONFLICT (flow_id) DO UPDATE SET data = excluded.data\
     if (ids.isEmpty()) {
       return Map.of();
     }
-    return view.list(SIZES, row -> Map.entry(new FlowId(row.text(1)), row.integer(2)), ids).stream()
-        .collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
+    return view.map(SIZES, row -> new FlowId(row.text(1)), row -> row.integer(2), ids);
   }
 
   /** Notes that a flow's data can no longer be complete. */

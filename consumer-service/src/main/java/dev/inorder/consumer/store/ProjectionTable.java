@@ -5,14 +5,14 @@ import static java.util.function.Function.identity;
 import static java.util.stream.Collectors.toMap;
 
 import dev.inorder.consumer.model.ChangePage.AppliedPrefix;
-import dev.inorder.consumer.model.InboxEntry.FlowSeq;
+import dev.inorder.consumer.model.FlowSeq;
 import dev.inorder.consumer.model.Projection;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
 import dev.inorder.event.Standing;
-import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Sql;
 import dev.inorder.storage.Transaction;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -3,13 +3,11 @@ package dev.inorder.consumer.store;
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.inorder.consumer.model.Projection;
-import dev.inorder.consumer.store.InboxTable.SqlLazyEntry;
 import dev.inorder.event.FlowId;
 import dev.inorder.storage.Dialect;
-import dev.inorder.storage.Dialect.Sql;
-import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Snapshot;
-import java.util.HashMap;
+import dev.inorder.storage.Sql;
+import dev.inorder.storage.TextArray;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,19 +129,18 @@ public final class SqlUnappliedEvents {
 
   /** How many events are not yet applied. */
   public static long waiting(Snapshot view) {
-    return view.find(WAITING, row -> row.integer(1)).orElseThrow();
+    return view.one(WAITING, row -> row.integer(1));
   }
 
   /** How many events of each flow are not yet applied, counted up to a number. */
   public static Map<FlowId, Long> waitingOfFlows(Snapshot view, List<FlowId> flows, int most) {
-    Map<FlowId, Long> waiting = new HashMap<>();
-    view.list(
-            WAITING_OF_FLOWS.in(view),
-            row -> Map.entry(new FlowId(row.text(1)), row.integer(2)),
-            flows.stream().map(FlowId::value).toList(),
-            most)
-        .forEach(flow -> waiting.put(flow.getKey(), flow.getValue()));
-    return waiting;
+    var ids = flows.stream().map(FlowId::value).toList();
+    return view.map(
+        WAITING_OF_FLOWS.in(view),
+        row -> new FlowId(row.text(1)),
+        row -> row.integer(2),
+        ids,
+        most);
   }
 
   public static List<FlowId> flowsToApply(Snapshot view, Optional<FlowId> after, int limit) {

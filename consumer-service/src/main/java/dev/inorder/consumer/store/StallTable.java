@@ -2,18 +2,18 @@ package dev.inorder.consumer.store;
 
 import dev.inorder.consumer.model.FlowProgress.Stall;
 import dev.inorder.consumer.model.InboxEntry;
-import dev.inorder.consumer.model.Projection.StepOutcome.Blocked;
-import dev.inorder.consumer.model.Projection.StepOutcome.Gap;
-import dev.inorder.consumer.model.Projection.StepOutcome.Stalled;
+import dev.inorder.consumer.model.StepOutcome.Blocked;
+import dev.inorder.consumer.model.StepOutcome.Gap;
+import dev.inorder.consumer.model.StepOutcome.Stalled;
 import dev.inorder.event.BlockReason;
 import dev.inorder.event.Damage;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Word;
 import dev.inorder.flowtypes.StoredTime;
-import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Sql;
 import dev.inorder.storage.Transaction;
 import dev.inorder.types.FlowType;
 import java.time.Instant;
@@ -75,7 +75,7 @@ public final class StallTable {
 
   /** Counts the flows that an unsupported schema blocks, up to a limit. */
   public static long countBlocked(Snapshot view, int schema, int most) {
-    return view.find(COUNT_BLOCKED, row -> row.integer(1), schema, most).orElseThrow();
+    return view.one(COUNT_BLOCKED, row -> row.integer(1), schema, most);
   }
 
   public static void put(Transaction tx, FlowId flow, Stalled step, Instant since) {
@@ -116,14 +116,17 @@ public final class StallTable {
 
   private static Stall stall(Row row) {
     return new Stall(
-        row.integer(1), new FlowId(row.text(2)), step(row), StoredTime.parse(row.text(6)));
+        row.integer("position"),
+        new FlowId(row.text("flow_id")),
+        step(row),
+        StoredTime.parse(row.text("since")));
   }
 
   private static Stalled step(Row row) {
-    long seq = row.integer(3);
-    return row.optionalText(5)
+    long seq = row.integer("seq");
+    return row.optionalText("reason")
         .map(StallTable::reason)
-        .<Stalled>map(reason -> new Blocked(new EventId(row.text(4)), seq, reason))
+        .<Stalled>map(reason -> new Blocked(new EventId(row.text("event_id")), seq, reason))
         .orElseGet(() -> new Gap(seq));
   }
 }

@@ -37,13 +37,9 @@ record Accounting(
           && subscriptions.store().olderReplica().isPresent()) {
         subscriptions.store().requireReplayFilters();
       }
-      subscriptions
-          .store()
-          .audit(
-              "replay",
-              subscription,
-              (total.isComplete() ? "" : "at least ") + total.events() + " " + replay.describe(),
-              request.by());
+      var events =
+          (total.isComplete() ? "" : "at least ") + total.events() + " " + replay.describe();
+      audit("replay", events, request);
       for (int i = 0; i < sources.size(); i++) {
         if (!plans.get(i).isEmpty()
             && !subscriptions.announce(start(sources.get(i), replay, plans.get(i)))) {
@@ -72,9 +68,7 @@ record Accounting(
     if (request.isDryRun() || found.isEmpty()) {
       return found;
     }
-    subscriptions
-        .store()
-        .audit("cancel_replay", subscription, found.events() + " queued events", request.by());
+    audit("cancel_replay", found.events() + " queued events", request);
     try {
       return sum(AccountingStore::stopReplay).plus(sum(source -> source.withdraw(deadline)));
     } finally {
@@ -91,9 +85,7 @@ record Accounting(
     var incidents = sources.stream().map(AccountingStore::incidents).toList();
     long events = incidents.stream().flatMap(List::stream).mapToLong(Miss.Incident::events).sum();
     if (!request.isDryRun() && events > 0 && expected.orElse(events) == events) {
-      subscriptions
-          .store()
-          .audit("acknowledge_missed", subscription, events + " missed events", request.by());
+      audit("acknowledge_missed", events + " missed events", request);
       for (int i = 0; i < sources.size(); i++) {
         incidents.get(i).stream()
             .map(Miss.Incident::lastAt)
@@ -102,5 +94,9 @@ record Accounting(
       }
     }
     return events;
+  }
+
+  private void audit(String action, String events, Intervention request) {
+    subscriptions.store().audit(action, subscription, events, request.by());
   }
 }

@@ -13,14 +13,14 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.Intervention;
 import dev.inorder.flowtypes.HttpInterventions;
 import dev.inorder.flowtypes.JsonRequests;
-import dev.inorder.kit.http.Problem;
-import dev.inorder.kit.http.Problem.Refused;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import dev.inorder.kit.http.Timestamp;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,9 +47,7 @@ public record AccountingRoutes(Subscriptions subscriptions) {
           .flatMap(List::stream)
           .forEach(incident -> items.add(SubscriptionJson.incident(subscription, incident)));
     }
-    subscriptions
-        .unusableSources()
-        .forEach(source -> body.withArray("unusable_sources").add(source));
+    SubscriptionRoutes.addUnusableSources(body, subscriptions);
     return Response.json(200, body);
   }
 
@@ -77,52 +75,48 @@ public record AccountingRoutes(Subscriptions subscriptions) {
     var accounting = accounting(request);
     var subscription = accounting.subscription();
     var replay = new Replay(flow, ownKinds(subscription, kinds), only, seqs, times, isResend);
-    var warnings = ConsumerJson.object();
+    var warnings = warnings(accounting, replay);
+    var started = accounting.replay(replay, intervention);
+    if (started.isEmpty()) {
+      return SubscriptionRoutes.conflict(
+          "replay_running",
+          "A replay is running",
+          "another replay is still queueing events for subscription %s; retry when the subscription no longer shows to_replay"
+              .formatted(subscription.name()));
+    }
+    var plan = started.get();
+    var body =
+        result(plan.isEmpty() ? "unchanged" : "replaying", subscription, intervention)
+            .put("events", plan.events())
+            .put("waiting", plan.waiting())
+            .put("repeated", plan.repeated())
+            .put("after_later_events", plan.late())
+            .put("not_stored", plan.notStored())
+            .put("erased", plan.erased())
+            .put("counted_all", plan.isComplete());
+    warnings.forEach(warning -> body.withArray("warnings").add(warning));
+    return Response.json(200, body);
+  }
+
+  private List<String> warnings(Accounting accounting, Replay replay) {
+    var subscription = accounting.subscription();
+    List<String> warnings = new ArrayList<>();
     if (replay.mayOmitLatest(subscription)) {
-      subscriptions
-          .topics()
-          .partialReplayWarnings(subscription, replay.kinds())
-          .forEach(warning -> warnings.withArray("warnings").add(warning));
+      warnings.addAll(subscriptions.topics().partialReplayWarnings(subscription, replay.kinds()));
     }
-    subscriptions
-        .store()
-        .olderReplica()
-        .ifPresent(replica ->
-            warnings
-                .withArray("warnings")
-                .add(
-                    "The database is also used by %s. If that queues part of the replay, handlers cannot tell those events from new ones, and a cancellation leaves them in the queue. Replace it first."
-                        .formatted(replica)));
-    if (!isResend
-        && only == Replay.Only.ANY
+    var olderReplica = subscriptions.store().olderReplica();
+    if (olderReplica.isPresent()) {
+      warnings.add(
+          "The database is also used by %s. If that queues part of the replay, handlers cannot tell those events from new ones, and a cancellation leaves them in the queue. Replace it first."
+              .formatted(olderReplica.get()));
+    }
+    if (!replay.isResend()
+        && replay.only() == Replay.Only.ANY
         && accounting.sources().stream().anyMatch(AccountingStore::hasResent)) {
-      warnings
-          .withArray("warnings")
-          .add(
-              "Resent events are still waiting, and do not become history, so a handler without the rule for dropping repeats would send their mails again. Let them be handled, or cancel them.");
+      warnings.add(
+          "Resent events are still waiting, and do not become history, so a handler without the rule for dropping repeats would send their mails again. Let them be handled, or cancel them.");
     }
-    return accounting
-        .replay(replay, intervention)
-        .map(plan ->
-            Response.json(
-                200,
-                result(plan.isEmpty() ? "unchanged" : "replaying", subscription, intervention)
-                    .put("events", plan.events())
-                    .put("waiting", plan.waiting())
-                    .put("repeated", plan.repeated())
-                    .put("after_later_events", plan.late())
-                    .put("not_stored", plan.notStored())
-                    .put("erased", plan.erased())
-                    .put("counted_all", plan.isComplete())
-                    .setAll(warnings)))
-        .orElseGet(() ->
-            new Problem(
-                    409,
-                    "replay_running",
-                    "A replay is running",
-                    "another replay is still queueing events for subscription %s; retry when the subscription no longer shows to_replay"
-                        .formatted(subscription.name()))
-                .answer());
+    return warnings;
   }
 
   private static Replay.Only only(Fields fields) {
@@ -182,7 +176,7 @@ public record AccountingRoutes(Subscriptions subscriptions) {
     var own = subscription.definition().kinds();
     for (var kind : requested) {
       if (KindPatterns.intersection(own, List.of(kind)).isEmpty()) {
-        throw new Refused(
+        throw new RequestRejected(
             JsonRequests.invalid(
                 List.of(
                     new Fault(
@@ -205,13 +199,11 @@ public record AccountingRoutes(Subscriptions subscriptions) {
     var subscription = accounting.subscription();
     long events = accounting.acknowledge(expected, intervention);
     if (events > 0 && expected.orElse(events) != events) {
-      return new Problem(
-              409,
-              "missed_changed",
-              "The missed events have changed",
-              "subscription %s has missed %d events, not %d; look at them again"
-                  .formatted(subscription.name(), events, expected.orElseThrow()))
-          .answer();
+      return SubscriptionRoutes.conflict(
+          "missed_changed",
+          "The missed events have changed",
+          "subscription %s has missed %d events, not %d; look at them again"
+              .formatted(subscription.name(), events, expected.orElseThrow()));
     }
     return Response.json(
         200,
@@ -220,12 +212,12 @@ public record AccountingRoutes(Subscriptions subscriptions) {
   }
 
   private Accounting accounting(Request request) {
-    var routes = new SubscriptionRoutes(subscriptions);
-    var subscription = routes.named(request);
+    var subscription = SubscriptionRoutes.named(subscriptions, request);
+    var queues = SubscriptionRoutes.sources(subscriptions, request);
     return new Accounting(
         subscriptions,
         subscription,
-        routes.sources(request).stream().map(queue -> queue.accounting(subscription)).toList());
+        queues.stream().map(queue -> queue.accounting(subscription)).toList());
   }
 
   private static ObjectNode result(String result, Subscription subscription, Intervention request) {

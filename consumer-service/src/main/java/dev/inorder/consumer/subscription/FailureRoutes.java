@@ -12,12 +12,11 @@ import dev.inorder.event.Fault;
 import dev.inorder.event.Fields;
 import dev.inorder.flowtypes.HttpInterventions;
 import dev.inorder.flowtypes.JsonRequests;
-import dev.inorder.kit.http.Problem;
-import dev.inorder.kit.http.Problem.Refused;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -42,13 +41,12 @@ public record FailureRoutes(Subscriptions subscriptions) {
   }
 
   private Response errors(Request request) {
-    var routes = new SubscriptionRoutes(subscriptions);
-    var subscription = routes.named(request);
+    var subscription = SubscriptionRoutes.named(subscriptions, request);
     var sources = subscriptions.sources();
     var groups = new ErrorGroups();
     sources.each(
         request.query().containsKey(SourceRoutes.SOURCE)
-            ? routes.sources(request)
+            ? SubscriptionRoutes.sources(subscriptions, request)
             : BulkAction.inOrder(sources.discoverQueues()),
         queue -> groups.add(queue.failures(subscription)));
     var body =
@@ -57,9 +55,7 @@ public record FailureRoutes(Subscriptions subscriptions) {
             .put("counted_all", groups.isComplete());
     var items = body.putArray("items");
     groups.largest().forEach(group -> items.add(SubscriptionJson.errorGroup(group)));
-    subscriptions
-        .unusableSources()
-        .forEach(source -> body.withArray("unusable_sources").add(source));
+    SubscriptionRoutes.addUnusableSources(body, subscriptions);
     return Response.json(200, body);
   }
 
@@ -86,19 +82,23 @@ public record FailureRoutes(Subscriptions subscriptions) {
                 text -> Optional.of(text).filter(id -> id.matches("[0-9]{1,9}-[0-9a-f]{8}")))
             : Optional.empty();
     var by = HttpInterventions.read(fields).by();
-    var routes = new SubscriptionRoutes(subscriptions);
     var action =
         new BulkAction(
-            what, group, by, routes.named(request), routes.sources(request), subscriptions.store());
+            what,
+            group,
+            by,
+            SubscriptionRoutes.named(subscriptions, request),
+            SubscriptionRoutes.sources(subscriptions, request),
+            subscriptions.store());
     if (resumed.isPresent()) {
       if (isDryRun || !action.canContinue(resumed.get())) {
-        throw new Refused(JsonRequests.invalid(List.of(new Fault("/cursor", CURSOR_RULE))));
+        throw new RequestRejected(JsonRequests.invalid(List.of(new Fault("/cursor", CURSOR_RULE))));
       }
       return Response.json(200, json(action, run(action, resumed.get(), deadline)));
     }
     var plan = action.plan();
     if (plan.flows() > 0 && !expected.orElse(plan.id()).equals(plan.id())) {
-      return changed(action, plan.flows()).answer();
+      return changed(action, plan.flows());
     }
     var body =
         isDryRun || plan.flows() == 0
@@ -148,9 +148,8 @@ public record FailureRoutes(Subscriptions subscriptions) {
     return what == What.SKIP ? "skipped" : "retried";
   }
 
-  private static Problem changed(BulkAction action, long flows) {
-    return new Problem(
-        409,
+  private static Response changed(BulkAction action, long flows) {
+    return SubscriptionRoutes.conflict(
         "failing_changed",
         "The failing flows have changed",
         "the group's failed events, now %d, are not those of the plan; repeat the dry run, and pause subscription %s if they keep changing"

@@ -1,8 +1,8 @@
 package dev.inorder.consumer.subscription;
 
 import dev.inorder.consumer.subscription.definition.Definition;
-import dev.inorder.consumer.subscription.definition.Definition.InvalidSubscription;
 import dev.inorder.consumer.subscription.definition.DefinitionReader;
+import dev.inorder.consumer.subscription.definition.InvalidSubscription;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
@@ -62,8 +62,7 @@ public final class SubscriptionFile {
     member.get("webhook").allowKeys(DefinitionReader.WEBHOOK_KEYS);
     member.get("kafka").allowKeys(DefinitionReader.KAFKA_KEYS);
     try {
-      return definition(
-          member.key(),
+      var json =
           member.json(
               Set.of(
                   "/webhook/concurrency",
@@ -71,7 +70,11 @@ public final class SubscriptionFile {
                   "/webhook/rate_limit",
                   "/webhook/temporary",
                   "/kafka/timeout_ms",
-                  "/kafka/tombstones")));
+                  "/kafka/tombstones"));
+      if (!Definition.isName(member.key())) {
+        throw new InvalidSubscription(member.key(), "the name", Definition.NAME_RULE);
+      }
+      return DefinitionReader.read(member.key(), json);
     } catch (InvalidSubscription e) {
       var fault = e.faults().getFirst();
       throw fault.pointer().startsWith("/") || fault.pointer().isEmpty()
@@ -94,12 +97,5 @@ public final class SubscriptionFile {
     } catch (InvalidSubscription e) {
       throw origin.locator().apply(origin.name() + ": " + e.getMessage());
     }
-  }
-
-  private static Definition definition(String name, String json) {
-    if (!Definition.isName(name)) {
-      throw new InvalidSubscription(name, "the name", Definition.NAME_RULE);
-    }
-    return DefinitionReader.read(name, json);
   }
 }

@@ -11,11 +11,10 @@ import dev.inorder.flowtypes.HttpInterventions;
 import dev.inorder.flowtypes.HttpQueries;
 import dev.inorder.flowtypes.JsonRequests;
 import dev.inorder.kit.http.Paging;
-import dev.inorder.kit.http.Problem;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,22 +23,13 @@ import java.util.Set;
 /** Lists, retries and skips a subscription's failing flows in one source, and lists the skips. */
 public record SubscriptionFlowRoutes(Subscriptions subscriptions, QueueStore queue) {
   private static final int SKIPS_OF_A_FLOW = 100;
-
-  private record Action(FlowId flow, Optional<Long> seq, Intervention request) {}
+  private static final Set<String> PARAMETERS = Set.of(Paging.LIMIT, Paging.CURSOR);
 
   public List<Route> routes() {
     var flow = "/subscriptions/{name}/flows/{flow_id}";
     return List.of(
-        Route.get(
-            Role.READ,
-            "/subscriptions/{name}/flows",
-            Set.of(Paging.LIMIT, Paging.CURSOR),
-            this::failing),
-        Route.get(
-            Role.READ,
-            "/subscriptions/{name}/skipped",
-            Set.of(Paging.LIMIT, Paging.CURSOR),
-            this::skipped),
+        Route.get(Role.READ, "/subscriptions/{name}/flows", PARAMETERS, this::failing),
+        Route.get(Role.READ, "/subscriptions/{name}/skipped", PARAMETERS, this::skipped),
         Route.post(Role.OPERATE, flow + "/retry", request -> act(request, What.RETRY, "retried")),
         Route.post(Role.OPERATE, flow + "/skip", request -> act(request, What.SKIP, "skipped")));
   }
@@ -81,43 +71,32 @@ public record SubscriptionFlowRoutes(Subscriptions subscriptions, QueueStore que
   }
 
   private Response act(Request request, What what, String done) {
-    var action = action(request);
+    var flow = HttpQueries.flow(request.path("flow_id"));
+    var fields = JsonRequests.fields(request, HttpInterventions.members("seq"));
+    var given = Intervention.read(fields);
+    Optional<Long> seq = fields.has("seq") ? fields.seq("seq") : Optional.empty();
+    var intervention = JsonRequests.require(fields, given);
     var subscription = named(request);
-    return subscriptions
-        .announce(
-            queue.failures(subscription).actOnFlow(what, action.flow, action.seq, action.request))
-        .map(failure ->
-            Response.json(
-                200,
-                SubscriptionJson.failure(failure)
-                    .put("result", done)
-                    .put("name", subscription.name())
-                    .put("dry_run", action.request().isDryRun())))
-        .orElseGet(() -> notFailing(subscription, action).answer());
+    var failure =
+        subscriptions.announce(
+            queue.failures(subscription).actOnFlow(what, flow, seq, intervention));
+    if (failure.isEmpty()) {
+      return SubscriptionRoutes.conflict(
+          "not_failing",
+          "The action does not apply to this flow",
+          "flow %s is not failing%s in subscription %s; only a flow's failed next event can be retried or skipped"
+              .formatted(
+                  flow, seq.map(number -> " at seq " + number).orElse(""), subscription.name()));
+    }
+    return Response.json(
+        200,
+        SubscriptionJson.failure(failure.get())
+            .put("result", done)
+            .put("name", subscription.name())
+            .put("dry_run", intervention.isDryRun()));
   }
 
   private Subscription named(Request request) {
-    return new SubscriptionRoutes(subscriptions).named(request);
-  }
-
-  private static Action action(Request request) {
-    var flow = HttpQueries.flow(request.path("flow_id"));
-    var fields = JsonRequests.fields(request, HttpInterventions.members("seq"));
-    var intervention = Intervention.read(fields);
-    Optional<Long> seq = fields.has("seq") ? fields.seq("seq") : Optional.empty();
-    JsonRequests.requireNone(fields.faults());
-    return new Action(flow, seq, intervention.orElseThrow());
-  }
-
-  private static Problem notFailing(Subscription subscription, Action action) {
-    return new Problem(
-        409,
-        "not_failing",
-        "The action does not apply to this flow",
-        "flow %s is not failing%s in subscription %s; only a flow's failed next event can be retried or skipped"
-            .formatted(
-                action.flow(),
-                action.seq().map(seq -> " at seq " + seq).orElse(""),
-                subscription.name()));
+    return SubscriptionRoutes.named(subscriptions, request);
   }
 }

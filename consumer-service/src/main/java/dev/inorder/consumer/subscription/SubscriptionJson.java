@@ -13,6 +13,7 @@ import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.consumer.subscription.failure.ErrorGroup;
 import dev.inorder.kit.http.Timestamp;
 import java.math.BigDecimal;
+import java.util.Optional;
 
 /** Subscriptions as JSON. A webhook's secrets, header values and query are never included. */
 final class SubscriptionJson {
@@ -63,9 +64,8 @@ final class SubscriptionJson {
   }
 
   static ObjectNode failure(Failure failure) {
-    var body = ConsumerJson.object();
-    failure.source().ifPresent(source -> body.put("source", source));
-    return body.put("flow_id", failure.flow().value())
+    return withSource(failure.source())
+        .put("flow_id", failure.flow().value())
         .put("seq", failure.seq())
         .put("attempts", failure.attempts())
         .put("error", failure.error())
@@ -88,9 +88,7 @@ final class SubscriptionJson {
   }
 
   static ObjectNode skip(Skip skip) {
-    var body = ConsumerJson.object();
-    skip.source().ifPresent(source -> body.put("source", source));
-    body.put("flow_id", skip.flow().value()).put("seq", skip.seq());
+    var body = withSource(skip.source()).put("flow_id", skip.flow().value()).put("seq", skip.seq());
     skip.kind().ifPresent(kind -> body.put("kind", kind));
     return body.put("stored", skip.kind().isPresent())
         .put("at", Timestamp.of(skip.at()))
@@ -144,8 +142,7 @@ final class SubscriptionJson {
   }
 
   static ObjectNode incident(Subscription subscription, Miss.Incident incident) {
-    var body = ConsumerJson.object();
-    incident.source().ifPresent(source -> body.put("source", source));
+    var body = withSource(incident.source());
     var flows =
         body.put("subscription", subscription.name())
             .put("cause", incident.cause().word())
@@ -161,6 +158,12 @@ final class SubscriptionJson {
           .put("first_seq", miss.firstSeq())
           .put("last_seq", miss.lastSeq());
     }
+    return body;
+  }
+
+  private static ObjectNode withSource(Optional<String> source) {
+    var body = ConsumerJson.object();
+    source.ifPresent(name -> body.put("source", name));
     return body;
   }
 

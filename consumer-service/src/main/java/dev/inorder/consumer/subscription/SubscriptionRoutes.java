@@ -5,22 +5,23 @@ import dev.inorder.consumer.api.ConsumerJson;
 import dev.inorder.consumer.source.SourceRoutes;
 import dev.inorder.consumer.subscription.activity.Activity;
 import dev.inorder.consumer.subscription.definition.Definition;
-import dev.inorder.consumer.subscription.definition.Definition.InvalidSubscription;
 import dev.inorder.consumer.subscription.definition.DefinitionReader;
+import dev.inorder.consumer.subscription.definition.InvalidSubscription;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.event.Limits;
 import dev.inorder.event.Signature;
 import dev.inorder.event.SourceId;
+import dev.inorder.flowtypes.HttpInterventions;
 import dev.inorder.flowtypes.JsonRequests;
 import dev.inorder.kit.http.Problem;
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,12 +47,13 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
   }
 
   /** The subscription that the path names. */
-  Subscription named(Request request) {
+  static Subscription named(Subscriptions subscriptions, Request request) {
     var name = name(request);
     return subscriptions
         .find(name)
         .orElseThrow(() ->
-            new Refused(ProblemCode.NOT_FOUND.problem("subscription " + name + " does not exist")));
+            new RequestRejected(
+                ProblemCode.NOT_FOUND.problem("subscription " + name + " does not exist")));
   }
 
   /** The route of an action on all sources, or on the one in {@code source}. */
@@ -61,7 +63,7 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
   }
 
   /** The source that the query names, or all of them. None may be unusable. */
-  List<QueueStore> sources(Request request) {
+  static List<QueueStore> sources(Subscriptions subscriptions, Request request) {
     var sources = subscriptions.sources();
     var queues = sources.discoverQueues();
     var key = Optional.ofNullable(request.query().get(SourceRoutes.SOURCE));
@@ -96,7 +98,7 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
   }
 
   private Response show(Request request) {
-    var subscription = named(request);
+    var subscription = named(subscriptions, request);
     var group = request.query().get(GROUP);
     return group == null
         ? Response.json(200, json(subscription))
@@ -151,23 +153,20 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
       }
       return Response.json(result == SubscriptionStore.Result.CREATED ? 201 : 200, json);
     } catch (InvalidSubscription e) {
-      throw new Refused(JsonRequests.invalid(e.faults()));
+      throw new RequestRejected(JsonRequests.invalid(e.faults()));
     }
   }
 
   private Response delete(Request request) {
-    var subscription = named(request);
+    var subscription = named(subscriptions, request);
     subscriptions.delete(subscription);
     return Response.json(200, result("deleted", subscription.name()));
   }
 
   private Response pause(Request request) {
-    var fields = JsonRequests.fields(request, Set.of("actor", "reason"));
-    var by = Signature.read(fields);
-    JsonRequests.requireNone(fields.faults());
-    var subscription = named(request);
-    return respond(
-        subscription, subscriptions.pause(subscription, by.orElseThrow()) ? "paused" : "unchanged");
+    var by = HttpInterventions.signature(request);
+    var subscription = named(subscriptions, request);
+    return respond(subscription, subscriptions.pause(subscription, by) ? "paused" : "unchanged");
   }
 
   private Response resume(Request request) {
@@ -175,19 +174,17 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
     var by = Signature.read(fields);
     boolean isForced = JsonRequests.isSet(fields, "force");
     JsonRequests.requireNone(fields.faults());
-    var subscription = named(request);
+    var subscription = named(subscriptions, request);
     if (!isForced
         && subscription
             .pause()
             .filter(pause -> pause.reason().startsWith(Subscription.REBUILDING))
             .isPresent()) {
-      return new Problem(
-              409,
-              "rebuild_unfinished",
-              "A rebuild is unfinished",
-              "subscription %s is in an unfinished rebuild, so its tables may be empty; run the rebuild again, or inorder subscriptions resume with --yes"
-                  .formatted(subscription.name()))
-          .answer();
+      return conflict(
+          "rebuild_unfinished",
+          "A rebuild is unfinished",
+          "subscription %s is in an unfinished rebuild, so its tables may be empty; run the rebuild again, or inorder subscriptions resume with --yes"
+              .formatted(subscription.name()));
     }
     return respond(
         subscription,
@@ -236,13 +233,21 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
     if (skipped > 0) {
       json.put("skipped", skipped);
     }
-    subscriptions
-        .unusableSources()
-        .forEach(source -> json.withArray("unusable_sources").add(source));
+    addUnusableSources(json, subscriptions);
     for (var held : subscriptions.topics().held(subscription)) {
       json.withArray("changed_topics").add(held.known().name());
     }
     return json;
+  }
+
+  static void addUnusableSources(ObjectNode json, Subscriptions subscriptions) {
+    for (var source : subscriptions.unusableSources()) {
+      json.withArray("unusable_sources").add(source);
+    }
+  }
+
+  static Response conflict(String code, String title, String detail) {
+    return new Problem(409, code, title, detail).answer();
   }
 
   static ObjectNode result(String result, String name) {

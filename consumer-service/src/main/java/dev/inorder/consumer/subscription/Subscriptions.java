@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.toMap;
 import dev.inorder.consumer.subscription.activity.Activity;
 import dev.inorder.consumer.subscription.definition.Backlog;
 import dev.inorder.consumer.subscription.definition.Definition;
-import dev.inorder.consumer.subscription.definition.Definition.InvalidSubscription;
 import dev.inorder.consumer.subscription.definition.Handover;
+import dev.inorder.consumer.subscription.definition.InvalidSubscription;
 import dev.inorder.consumer.subscription.definition.KindPatterns;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
@@ -14,7 +14,7 @@ import dev.inorder.consumer.subscription.definition.SubscriptionStore.Result;
 import dev.inorder.consumer.subscription.definition.WebhookHosts;
 import dev.inorder.consumer.subscription.definition.WorkerRoleStore;
 import dev.inorder.consumer.subscription.queue.QueueStore;
-import dev.inorder.consumer.subscription.queue.SubscriptionRunners.Sources;
+import dev.inorder.consumer.subscription.queue.Sources;
 import dev.inorder.consumer.subscription.topic.Topics;
 import dev.inorder.event.Signature;
 import java.security.SecureRandom;
@@ -61,17 +61,13 @@ public record Subscriptions(
 
   /** Of all usable sources together. */
   public Backlog backlog(Subscription subscription) {
-    return sources.each(sources.discoverQueues(), queue -> queue.backlog(subscription)).stream()
+    return eachSource(queue -> queue.backlog(subscription)).stream()
         .reduce(Backlog.NONE, Backlog::plus);
   }
 
   /** The skipped events of all usable sources. */
   long skipped(Subscription subscription) {
-    return sources
-        .each(sources.queues(), queue -> queue.accounting(subscription).skipped(Optional.empty()))
-        .stream()
-        .mapToLong(Long::longValue)
-        .sum();
+    return sumOfOpenSources(queue -> queue.accounting(subscription).skipped(Optional.empty()));
   }
 
   /**
@@ -83,9 +79,7 @@ public record Subscriptions(
       return 0;
     }
     recordKinds(old);
-    return sources.each(sources.queues(), queue -> queue.accounting(old).history(kinds)).stream()
-        .mapToLong(Long::longValue)
-        .sum();
+    return sumOfOpenSources(queue -> queue.accounting(old).history(kinds));
   }
 
   /** The sources that {@link #backlog} has to leave out. */
@@ -141,7 +135,7 @@ public record Subscriptions(
 
   /** Notes that a producer is about to resend what a source's database has lost. */
   public void refillBegins(QueueStore queue) {
-    list().forEach(queue::markRewound);
+    list().forEach(queue::beginRefill);
     changed.run();
   }
 
@@ -182,12 +176,10 @@ public record Subscriptions(
   }
 
   void forgetFailures(Subscription subscription) {
-    sources.each(
-        sources.discoverQueues(),
-        queue -> {
-          queue.forgetFailures(subscription);
-          return true;
-        });
+    eachSource(queue -> {
+      queue.forgetFailures(subscription);
+      return true;
+    });
   }
 
   /**
@@ -195,10 +187,16 @@ public record Subscriptions(
    * events.
    */
   private void recordKinds(Subscription subscription) {
-    sources.each(
-        sources.discoverQueues(),
-        queue ->
-            queue.advance(subscription, List.of(), () -> store.definition(subscription), sources));
+    eachSource(queue ->
+        queue.advance(subscription, List.of(), () -> store.definition(subscription), sources));
+  }
+
+  private <T> List<T> eachSource(Function<QueueStore, T> work) {
+    return sources.each(sources.discoverQueues(), work);
+  }
+
+  private long sumOfOpenSources(Function<QueueStore, Long> count) {
+    return sources.each(sources.queues(), count).stream().mapToLong(Long::longValue).sum();
   }
 
   private void check(Definition wanted, List<Subscription> known) {
@@ -238,9 +236,7 @@ public record Subscriptions(
   private Map<String, Long> starts(Definition definition) {
     return definition.from() == Definition.From.BEGINNING
         ? Map.of()
-        : sources
-            .each(sources.discoverQueues(), queue -> Map.entry(queue.identity(), queue.position()))
-            .stream()
+        : eachSource(queue -> Map.entry(queue.identity(), queue.position())).stream()
             .collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 

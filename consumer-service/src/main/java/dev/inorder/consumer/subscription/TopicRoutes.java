@@ -14,8 +14,8 @@ import dev.inorder.flowtypes.JsonRequests;
 import dev.inorder.kit.http.Problem;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -39,41 +39,35 @@ public record TopicRoutes(Subscriptions subscriptions) {
   }
 
   private Response list(Request request) {
-    var topics = subscriptions.topics().check(new SubscriptionRoutes(subscriptions).named(request));
+    var topics = subscriptions.topics().check(SubscriptionRoutes.named(subscriptions, request));
     return Response.jsonArray("items", topics.stream().map(TopicRoutes::json).iterator());
   }
 
   private Response accept(Request request) {
     var decision = decision(request);
-    var subscription = new SubscriptionRoutes(subscriptions).named(request);
+    var subscription = SubscriptionRoutes.named(subscriptions, request);
     return switch (subscriptions.topics().accept(subscription, decision)) {
       case Outcome.OtherChange(var status) ->
-          new Problem(
-                  409,
-                  "other_change",
-                  "The topic has changed in another way",
-                  "no topic is held for the change %s, but one is for %s: %s"
-                      .formatted(
-                          decision.change().word(),
-                          status.change().orElseThrow().word(),
-                          status.describe()))
-              .answer();
+          SubscriptionRoutes.conflict(
+              "other_change",
+              "The topic has changed in another way",
+              "no topic is held for the change %s, but one is for %s: %s"
+                  .formatted(
+                      decision.change().word(),
+                      status.change().orElseThrow().word(),
+                      status.describe()));
       case Outcome.NotPaused(var status) ->
-          new Problem(
-                  409,
-                  "not_paused",
-                  "The subscription is not paused",
-                  "%s; before they move, pause subscription %s and let the readers catch up"
-                      .formatted(status.describe(), subscription.name()))
-              .answer();
+          SubscriptionRoutes.conflict(
+              "not_paused",
+              "The subscription is not paused",
+              "%s; before they move, pause subscription %s and let the readers catch up"
+                  .formatted(status.describe(), subscription.name()));
       case Outcome.Compacted(var status) ->
-          new Problem(
-                  409,
-                  "topic_compacted",
-                  "The topic relies on compaction",
-                  "%s; a flow that moves leaves its records behind, where no later record or tombstone removes them. Keep the partitions (--keep-partitions), publish to a new topic, or force it (--force)"
-                      .formatted(status.describe()))
-              .answer();
+          SubscriptionRoutes.conflict(
+              "topic_compacted",
+              "The topic relies on compaction",
+              "%s; a flow that moves leaves its records behind, where no later record or tombstone removes them. Keep the partitions (--keep-partitions), publish to a new topic, or force it (--force)"
+                  .formatted(status.describe()));
       case Outcome.Accepted(var changes) -> accepted(subscription, decision, changes);
     };
   }

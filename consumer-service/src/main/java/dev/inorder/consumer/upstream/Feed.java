@@ -1,6 +1,7 @@
 package dev.inorder.consumer.upstream;
 
-import dev.inorder.consumer.model.InboxEntry.EventContext;
+import dev.inorder.consumer.continuity.ReaderDatabase;
+import dev.inorder.consumer.model.EventContext;
 import dev.inorder.consumer.model.OperatorAction;
 import dev.inorder.consumer.model.ParkedFlow;
 import dev.inorder.event.Base;
@@ -36,16 +37,11 @@ public interface Feed extends AutoCloseable {
   /**
    * The process that fetches.
    *
-   * @param instance tells its database from a copy
    * @param otherTypes the types that only other replicas list, where {@code *} means all
-   * @param bookmark empty until the one that the producer has stored is checked
-   * @param storedTypes the types whose erasures it may not have got
+   * @param storedTypes the types that the inbox has flows of, if the producer may not know of its
+   *     dropped types; otherwise empty
    */
-  record Replica(
-      String instance,
-      List<String> otherTypes,
-      Optional<String> bookmark,
-      List<String> storedTypes) {}
+  record Replica(ReaderDatabase database, List<String> otherTypes, List<String> storedTypes) {}
 
   /** A number of bytes, and how many of them each element of a request takes. */
   record Spare(
@@ -66,7 +62,7 @@ public interface Feed extends AutoCloseable {
    * @param definitions the digests of the definitions that were received
    */
   record Fetch(
-      UpstreamStore.State state,
+      InboxSnapshot state,
       Report report,
       List<ParkedFlow> flows,
       Collection<String> definitions,
@@ -84,19 +80,20 @@ public interface Feed extends AutoCloseable {
     }
   }
 
-  /** The flows that are behind the cursor, and whether those are all. */
+  /** The flows that are behind, and whether the list has them all. */
   record Report(
-      List<BehindFlow> behind, boolean isComplete, long stalledFlows, Optional<Part> part) {}
+      List<BehindFlow> behind, boolean isComplete, long stalledFlows, Optional<ReportRange> part) {}
 
   /**
-   * Says that an incomplete report lists every flow that is behind in a range of IDs.
+   * One part of a report that is too large for a fetch. It lists every flow that is behind in a
+   * range of IDs.
    *
    * @param receipt of the last part that the producer recorded
    * @param hasAllNew whether it also lists every flow that is behind and has had an event since
    *     then
    * @param settled flows outside the range that are not behind
    */
-  record Part(
+  record ReportRange(
       Optional<FlowId> after,
       Optional<FlowId> through,
       Optional<String> receipt,
@@ -104,35 +101,39 @@ public interface Feed extends AutoCloseable {
       List<FlowId> settled) {}
 
   /**
-   * Says that the producer has recorded a part. An older producer sends none.
+   * Says that the producer has recorded one part of a large report. An older producer sends none.
    *
    * @param isCurrent whether the progress that it knows has reached the cursor
-   * @param needsNewRound whether it lacks an earlier part
+   * @param needsNewRound whether it lacks an earlier part, so that the report must start again
    */
   record Receipt(String text, boolean isCurrent, boolean needsNewRound) {}
 
   /**
    * What a fetch returned.
    *
-   * @param isRewound whether it begins before the cursor that was given
+   * @param isReread whether it begins before the cursor that was given
    * @param hasForgotten whether the producer may lack operator actions that it was told of
    * @param ends of a fetch by seq, the last seq up to the cursor of each flow that was looked at
-   * @param bookmark the one that the producer has stored; empty if it is of release 0.3
-   * @param coversStoredTypes whether the feed has all erasures of the request's stored types from
-   *     here on
+   * @param bookmark a text that the producer has stored for this reader; empty in release 0.3
+   * @param coversStoredTypes whether the producer now sends the erasures of all types that the
+   *     request has named as stored
    */
   record Page(
       SourceId source,
       String cursor,
       long lag,
-      boolean isRewound,
+      boolean isReread,
       boolean hasForgotten,
       List<Definition> definitions,
       List<Entry> entries,
       Map<FlowId, Long> ends,
       Optional<Receipt> receipt,
       Optional<String> bookmark,
-      boolean coversStoredTypes) {}
+      boolean coversStoredTypes) {
+    boolean isFromRelease03() {
+      return bookmark.isEmpty();
+    }
+  }
 
   /** A flow type as the producer stores it. */
   record Definition(String type, String digest, String json) {}
@@ -142,7 +143,8 @@ public interface Feed extends AutoCloseable {
    *
    * @param event empty if the producer's row is damaged
    * @param history the producer's history of the flow after it
-   * @param conflictsBefore an event at its seq that is older than this is another one
+   * @param conflictsBefore a deleted event at the same seq that was committed before this time is a
+   *     different event, and not a duplicate
    * @param isOnlyIfStored whether it matters only to an inbox that has other events of the flow
    */
   record Entry(
@@ -154,8 +156,13 @@ public interface Feed extends AutoCloseable {
       EventContext context,
       Optional<Instant> conflictsBefore,
       boolean isOnlyIfStored) {
+    boolean isBase() {
+      return event.flatMap(Base::of).isPresent();
+    }
+
     /**
-     * Makes this erasure applicable without the events before it, which the reader no longer reads.
+     * The reader has not fetched the events before an erasure of a dropped type. A base in their
+     * place lets it apply the erasure, which would otherwise wait behind a gap.
      */
     Stream<Entry> withBase() {
       var base =
@@ -163,35 +170,23 @@ public interface Feed extends AutoCloseable {
               .filter(erasure -> erasure.kind().isErasure() && seq > 1)
               .map(erasure ->
                   new Base(
-                          flow,
-                          erasure.kind().type(),
-                          seq - 1,
-                          FlowType.START,
-                          History.UNKNOWN,
-                          /* isErased= */ true)
-                      .event())
+                      flow,
+                      erasure.kind().type(),
+                      seq - 1,
+                      FlowType.START,
+                      History.UNKNOWN,
+                      /* isErased= */ true))
               .map(each ->
                   new Entry(
                       flow,
-                      each.seq(),
-                      Optional.of(each),
+                      seq - 1,
+                      Optional.of(each.event()),
                       Optional.empty(),
                       History.UNKNOWN,
                       EventContext.UNKNOWN,
                       Optional.empty(),
                       /* isOnlyIfStored= */ true));
-      return Stream.concat(
-          base.stream(),
-          Stream.of(
-              new Entry(
-                  flow,
-                  seq,
-                  event,
-                  voided,
-                  history,
-                  context,
-                  conflictsBefore,
-                  /* isOnlyIfStored= */ true)));
+      return Stream.concat(base.stream(), Stream.of(this));
     }
   }
 }

@@ -3,10 +3,8 @@ package dev.inorder.consumer.upstream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import dev.inorder.consumer.model.ParkedFlow;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.service.Loop;
-import dev.inorder.kit.service.OldPeer;
 import dev.inorder.kit.text.Printable;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.FlowTypes;
@@ -37,7 +35,10 @@ public final class FeedPuller implements AutoCloseable {
 
   private static final Duration IDLE_WAIT = Duration.ofSeconds(10);
 
-  /** For flows that may move without the producer, which should hear of it. */
+  /**
+   * A flow that is behind can catch up without a new event, and the producer should soon hear of
+   * it.
+   */
   private static final Duration BEHIND_WAIT = Duration.ofSeconds(1);
 
   private static final Duration LEASE_MARGIN = Duration.ofSeconds(3);
@@ -69,7 +70,7 @@ public final class FeedPuller implements AutoCloseable {
   private boolean isFilterChecked;
   private Duration backoff = FIRST_BACKOFF;
 
-  /** The pipeline that an upstream's events go into. */
+  /** The source's database, and the parts of the consumer that work on it. */
   public interface Target {
     UpstreamStore inbox();
 
@@ -77,11 +78,11 @@ public final class FeedPuller implements AutoCloseable {
 
     FlowTypes types();
 
-    /** Throws {@link PeerFailed} if another pipeline has the events of this producer. */
+    /** Throws {@link PeerFailed} if another source already has the events of this producer. */
     void requireOnly(SourceId source);
 
     /** Announces stored events, and returns when they are applied or after a timeout. */
-    void apply(UpstreamStore.StoredPage kept) throws InterruptedException;
+    void apply(StoredPage kept) throws InterruptedException;
   }
 
   /**
@@ -156,8 +157,8 @@ public final class FeedPuller implements AutoCloseable {
           .orTimeout(LEAVE_SECONDS, TimeUnit.SECONDS)
           .join();
     } catch (CompletionException e) {
-      // An unusable database must not delay the stop. The replica's types then expire as after a
-      // crash.
+      // An unusable database must not delay the stop. The other replicas then fetch this one's flow
+      // types a little longer, as after a crash.
     }
   }
 
@@ -205,7 +206,7 @@ public final class FeedPuller implements AutoCloseable {
         !page.cursor().equals(state.cursor())
             || !request.flows().isEmpty()
             || !state.actions().isEmpty();
-    if (isBusy || page.isRewound() || page.coversStoredTypes() || !page.entries().isEmpty()) {
+    if (isBusy || page.isReread() || page.coversStoredTypes() || !page.entries().isEmpty()) {
       keep(into, request, page);
     }
     boolean isNews = contact.at().isEmpty() || contact.failure().isPresent();
@@ -219,7 +220,7 @@ public final class FeedPuller implements AutoCloseable {
   }
 
   /** Parked flows and the feed take turns, so that neither starves. */
-  private Feed.Fetch request(UpstreamStore.State state, Feed.Replica replica, Duration longest) {
+  private Feed.Fetch request(InboxSnapshot state, Feed.Replica replica, Duration longest) {
     if (state.version() != version) {
       // The database may have been restored to a state without them.
       definitions.clear();
@@ -247,8 +248,8 @@ public final class FeedPuller implements AutoCloseable {
     var kept = into.inbox().keep(request, page, upstream.from());
     if (kept.isPresent()) {
       version++;
-      if (page.isRewound()) {
-        events.accept(new UpstreamEvent.Rewound());
+      if (page.isReread()) {
+        events.accept(new UpstreamEvent.Rereading());
       }
       kept.get().parked().forEach(flow -> events.accept(new UpstreamEvent.FlowParked(flow)));
       into.apply(kept.get());
@@ -322,27 +323,5 @@ public final class FeedPuller implements AutoCloseable {
         .limit(MESSAGE_CHARACTERS)
         .mapToObj(Character::toString)
         .collect(joining());
-  }
-
-  /** What happens to the reading of an upstream. */
-  public sealed interface UpstreamEvent {
-    /** The first fetch has succeeded, or the first after a failure. */
-    record Connected() implements UpstreamEvent {}
-
-    /** Fetching has begun to fail, or fails for another reason. */
-    record Failing(String message) implements UpstreamEvent {}
-
-    /** The filter was widened or the producer restored, so events are read again. */
-    record Rewound() implements UpstreamEvent {}
-
-    /** The filter names a type that the producer does not have. */
-    record TypeUnknown(String type) implements UpstreamEvent {}
-
-    /** The producer's release lacks a feature that this reader uses. */
-    record TooOld(OldPeer.Feature feature) implements UpstreamEvent {}
-
-    record FlowParked(ParkedFlow flow) implements UpstreamEvent {}
-
-    record DefinitionRefused(String type, String detail) implements UpstreamEvent {}
   }
 }

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.toMap;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.consumer.api.ConsumerJson;
-import dev.inorder.consumer.model.InboxEntry.EventContext;
+import dev.inorder.consumer.model.EventContext;
 import dev.inorder.consumer.model.OperatorAction;
 import dev.inorder.consumer.model.ParkedFlow;
 import dev.inorder.event.DeliveredEvent;
@@ -45,13 +45,10 @@ final class FetchJson {
     upstream.types().forEach(body.putArray("types")::add);
     from.otherTypes().forEach(type -> body.withArrayProperty("replica_types").add(type));
     from.storedTypes().forEach(type -> body.withArrayProperty("stored_types").add(type));
-    // A node's own producer is copied together with its inbox, so all copies give it the same ID.
+    var database = from.database();
     body.put(
-        "instance",
-        upstream.remote().isPresent()
-            ? from.instance()
-            : "own" + from.instance().substring(from.instance().indexOf('.')));
-    from.bookmark().ifPresent(text -> body.put("bookmark", text));
+        "instance", upstream.remote().isPresent() ? database.instance() : database.ownInstance());
+    database.bookmark().ifPresent(text -> body.put("bookmark", text));
     request.definitions().forEach(body.putArray("definitions")::add);
     body.putArray("flows").addAll(request.flows().stream().map(FetchJson::bySeq).toList());
     var report = request.report();
@@ -94,7 +91,7 @@ final class FetchJson {
         behind -> bytes(BehindFlowJson.reported(behind)));
   }
 
-  private static ObjectNode part(Feed.Part part) {
+  private static ObjectNode part(Feed.ReportRange part) {
     var body = ConsumerJson.object().put("all_new", part.hasAllNew());
     part.after().ifPresent(flow -> body.put("after", flow.value()));
     part.through().ifPresent(flow -> body.put("through", flow.value()));
@@ -114,15 +111,16 @@ final class FetchJson {
         JsonRequests.text(
             fields, "cursor", "must be a cursor", text -> text.matches("[!-~]{1,16384}"));
     var lag = fields.whole("lag", "must not be negative", number -> number >= 0);
-    var isRewound = fields.flag("rewound");
+    var isReread = fields.flag("rewound");
     var hasForgotten = fields.flag("forgotten");
     // A page without its events must not move the cursor.
     fields.value("events");
     var definitions =
         JsonRequests.objects(fields, "definitions", Limits.BATCH_EVENTS, FetchJson::definition);
-    var entries = JsonRequests.objects(fields, "events", FeedLimits.PAGE_EVENTS, FetchJson::entry);
+    var entries =
+        JsonRequests.objects(fields, "events", FeedLimits.PAGE_EVENTS, each -> entry(each, false));
     var erasures =
-        JsonRequests.objects(fields, "erasures", FeedLimits.PAGE_EVENTS, FetchJson::entry);
+        JsonRequests.objects(fields, "erasures", FeedLimits.PAGE_EVENTS, each -> entry(each, true));
     var bookmark = fields.has("bookmark") ? text(fields, "bookmark") : Optional.<String>empty();
     var ends = JsonRequests.objects(fields, "ends", FeedLimits.FLOWS_BY_SEQ, FetchJson::end);
     if (!fields.faults().isEmpty()) {
@@ -135,7 +133,7 @@ final class FetchJson {
         source.orElseThrow(),
         cursor.orElseThrow(),
         lag.orElseThrow(),
-        isRewound.orElseThrow(),
+        isReread.orElseThrow(),
         hasForgotten.orElseThrow(),
         definitions,
         Stream.concat(entries.stream(), erasures.stream().flatMap(Feed.Entry::withBase)).toList(),
@@ -163,7 +161,7 @@ final class FetchJson {
         .map(json -> new Feed.Definition(type.orElseThrow(), digest.orElseThrow(), json));
   }
 
-  private static Optional<Feed.Entry> entry(Fields fields) {
+  private static Optional<Feed.Entry> entry(Fields fields, boolean isOnlyIfStored) {
     var flow = fields.flowId("flow_id");
     var seq = fields.whole("seq", "must be an integer", ignored -> true);
     var delivered =
@@ -184,7 +182,7 @@ final class FetchJson {
                 history,
                 new EventContext(fields.trace(TraceParent.NAME), committedAt),
                 time(fields, "conflicts_before"),
-                /* isOnlyIfStored= */ false)));
+                isOnlyIfStored)));
   }
 
   private static Optional<Map.Entry<FlowId, Long>> end(Fields fields) {

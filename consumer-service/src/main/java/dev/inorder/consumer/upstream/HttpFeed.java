@@ -3,7 +3,6 @@ package dev.inorder.consumer.upstream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.flowtypes.JsonRequests;
-import dev.inorder.kit.http.Response;
 import dev.inorder.kit.service.Memo;
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.peer.Reply;
@@ -173,11 +172,5 @@ public final class HttpFeed implements Feed {
       case 413 -> ". The request cannot be made smaller; let the proxy allow bodies of 256 KiB";
       default -> "";
     };
-  }
-
-  /** {@code POST /readers/{name}/fetch} of a producer in the same process. */
-  @FunctionalInterface
-  public interface HttpOwnFeed {
-    Response fetch(String reader, byte[] body) throws InterruptedException;
   }
 }

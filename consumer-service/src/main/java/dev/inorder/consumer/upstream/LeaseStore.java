@@ -5,8 +5,8 @@ import dev.inorder.consumer.store.ParkedTable;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.event.SourceId;
 import dev.inorder.storage.Database;
-import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
+import dev.inorder.storage.Sql;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -26,8 +26,8 @@ public record LeaseStore(Database database) {
 
   private static final String STATUS_WITH =
       """
-      SELECT (SELECT source FROM source WHERE one = 1), from_now, contact_at, lag, error, error_since, %s,
-        (SELECT count(*) FROM (SELECT 1 FROM stall WHERE reason > '' LIMIT %d) AS blocked), %%s
+      SELECT (SELECT source FROM source WHERE one = 1) AS source, from_now, contact_at, lag, error, error_since, %s AS parked,
+        (SELECT count(*) FROM (SELECT 1 FROM stall WHERE reason > '' LIMIT %d) AS blocked) AS blocked, %%s AS is_fetched
       FROM upstream\
       """
           .formatted(ParkedTable.STALLED, InboxTotals.COUNTED_UP_TO);
@@ -82,18 +82,19 @@ public record LeaseStore(Database database) {
 
   private static Status status(Row row) {
     var failure =
-        row.optionalText(5).map(message -> new Failure(message, row.time(6).orElseThrow()));
+        row.optionalText("error")
+            .map(message -> new Failure(message, row.time("error_since").orElseThrow()));
     return new Status(
-        row.optionalText(1).map(SourceId::new),
+        row.optionalText("source").map(SourceId::new),
         readFrom(row),
-        new Contact(row.time(3), row.integer(4), failure),
-        row.integer(7),
-        row.integer(8),
-        row.flag(9));
+        new Contact(row.time("contact_at"), row.integer("lag"), failure),
+        row.integer("parked"),
+        row.integer("blocked"),
+        row.flag("is_fetched"));
   }
 
   static Optional<Definition.From> readFrom(Row row) {
-    return row.optionalText(2)
+    return row.optionalText("from_now")
         .map(flag -> flag.equals("1") ? Definition.From.NOW : Definition.From.BEGINNING);
   }
 

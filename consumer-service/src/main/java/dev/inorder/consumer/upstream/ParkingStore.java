@@ -1,5 +1,6 @@
 package dev.inorder.consumer.upstream;
 
+import dev.inorder.consumer.model.EventContext;
 import dev.inorder.consumer.model.FlowExplanation;
 import dev.inorder.consumer.model.InboxEntry;
 import dev.inorder.consumer.model.OperatorAction;
@@ -116,7 +117,7 @@ public record ParkingStore(Database database, InstantSource clock) {
                 id,
                 seq,
                 base.body(),
-                InboxEntry.EventContext.UNKNOWN,
+                EventContext.UNKNOWN,
                 InboxState.APPLIED,
                 Optional.empty(),
                 Optional.empty(),

@@ -63,7 +63,7 @@ final class ProgressReporter {
    * @param due the flows to fetch by seq, of which at least one is taken
    */
   Feed.Fetch request(
-      UpstreamStore.State state,
+      InboxSnapshot state,
       List<ParkedFlow> due,
       Collection<String> definitions,
       Function<Feed.Fetch, Feed.Spare> beyond) {
@@ -94,7 +94,7 @@ final class ProgressReporter {
     if (part.isPresent() && page.receipt().isPresent()) {
       recorded(request.report(), part.get(), page.receipt().get());
     } else if (request.report().isComplete()
-        || page.isRewound()
+        || page.isReread()
         || ++unrecorded >= UNRECORDED_LIMIT) {
       interrupt();
       after = Optional.empty();
@@ -112,7 +112,7 @@ final class ProgressReporter {
     }
   }
 
-  private void recorded(Feed.Report report, Feed.Part part, Feed.Receipt given) {
+  private void recorded(Feed.Report report, Feed.ReportRange part, Feed.Receipt given) {
     var moving =
         report.behind().stream()
             .filter(flow -> !flow.isStalled())
@@ -170,7 +170,7 @@ final class ProgressReporter {
     var through =
         taken.size() < range.size() ? Optional.of(taken.getLast().flow()) : found.through();
     listed.addAll(taken);
-    var part = new Feed.Part(found.after(), through, receipt, hasAllNew, settled);
+    var part = new Feed.ReportRange(found.after(), through, receipt, hasAllNew, settled);
     return Optional.of(
         new Feed.Report(
             capacity.takeDetails(new ArrayList<>(listed)),

@@ -1,29 +1,23 @@
 package dev.inorder.consumer.upstream;
 
-import dev.inorder.consumer.model.Projection;
 import dev.inorder.consumer.store.ProjectionTable;
-import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
 import dev.inorder.storage.Dialect;
-import dev.inorder.storage.Dialect.Sql;
-import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
-import java.util.HashMap;
-import java.util.HashSet;
+import dev.inorder.storage.Sql;
+import dev.inorder.storage.TextArray;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** What the inbox already has of a page's flows, events and kinds, read with one query. */
+/** Reads the {@link StoredFlows} of a page with one query. */
 final class SqlPageSurvey {
   /** The rows have the columns of a projection, and a last one that says what they are. */
   private static final String ROWS =
       """
-      SELECT flow_id, last_seq, state, amount, history, type, 'projection' FROM projection WHERE flow_id %1$s
+      SELECT flow_id, last_seq, state, amount, history, type, 'projection' AS found FROM projection WHERE flow_id %1$s
       UNION ALL SELECT flow_id, 0, NULL, 0, NULL, NULL, 'parked' FROM parked WHERE flow_id %1$s
       UNION ALL SELECT flow_id, 0, NULL, 0, NULL, NULL, 'stalled' FROM stall WHERE flow_id %1$s
       UNION ALL SELECT flow_id, seq, NULL, 0, NULL, NULL, 'acknowledged' FROM act WHERE flow_id %1$s AND act = 'acknowledge'
@@ -46,26 +40,11 @@ final class SqlPageSurvey {
               "unnest(?1::text[]) AS value",
               "inbox_pending"));
 
-  final Map<FlowId, Projection> projections = new HashMap<>();
-  final Set<FlowId> parked = new HashSet<>();
-  final Set<FlowId> stalled = new HashSet<>();
-
-  /** The flows that have events which are accepted and not applied. */
-  final Set<FlowId> unapplied = new HashSet<>();
-
-  /** The last seq of each flow at which an operator has acknowledged a conflict. */
-  final Map<FlowId, Long> acknowledged = new HashMap<>();
-
-  /** The digest of the flow type, for each kind that has had an event. */
-  final Map<Kind, String> usedKinds = new HashMap<>();
-
-  private boolean hasKnownId;
-
   private SqlPageSurvey() {}
 
-  /** PostgreSQL gets the query with the next statement. */
-  static Supplier<SqlPageSurvey> later(Snapshot view, List<Feed.Entry> entries) {
-    var survey = new SqlPageSurvey();
+  /** PostgreSQL gets the query together with the next statement, which saves a round trip. */
+  static Supplier<StoredFlows> later(Snapshot view, List<Feed.Entry> entries) {
+    var survey = new StoredFlows();
     if (entries.isEmpty()) {
       return () -> survey;
     }
@@ -73,7 +52,7 @@ final class SqlPageSurvey {
     var rows =
         view.listLater(
             SURVEY.in(view),
-            survey::add,
+            row -> add(survey, row),
             texts(view, entries.stream().map(entry -> entry.flow().value())),
             texts(view, events.stream().map(event -> event.eventId().value())),
             texts(view, events.stream().map(event -> event.kind().value())));
@@ -83,33 +62,23 @@ final class SqlPageSurvey {
     };
   }
 
-  boolean isApplied(FlowId flow, long seq) {
-    var projection = projections.get(flow);
-    return projection != null && seq <= projection.lastSeq();
-  }
-
-  /** Whether no stored event can have the ID or the seq of one of these events of the page. */
-  boolean areNew(List<Event> events) {
-    return !hasKnownId
-        && unapplied.isEmpty()
-        && events.stream().noneMatch(event -> isApplied(event.flowId(), event.seq()));
-  }
-
   private static Object texts(Snapshot view, Stream<String> texts) {
     var list = texts.distinct().toList();
     return view.dialect() == Dialect.SQLITE ? list : new TextArray(list);
   }
 
-  private boolean add(Row row) {
-    var key = row.text(1);
-    switch (row.text(7)) {
-      case "projection" -> projections.put(new FlowId(key), ProjectionTable.projection(row));
-      case "parked" -> parked.add(new FlowId(key));
-      case "stalled" -> stalled.add(new FlowId(key));
-      case "unapplied" -> unapplied.add(new FlowId(key));
-      case "acknowledged" -> acknowledged.merge(new FlowId(key), row.integer(2), Math::max);
-      case "kind" -> row.optionalText(3).ifPresent(digest -> usedKinds.put(new Kind(key), digest));
-      default -> hasKnownId = true;
+  private static boolean add(StoredFlows to, Row row) {
+    var key = row.text("flow_id");
+    switch (row.text("found")) {
+      case "projection" -> to.projections.put(new FlowId(key), ProjectionTable.projection(row));
+      case "parked" -> to.parked.add(new FlowId(key));
+      case "stalled" -> to.stalled.add(new FlowId(key));
+      case "unapplied" -> to.unapplied.add(new FlowId(key));
+      case "acknowledged" ->
+          to.acknowledged.merge(new FlowId(key), row.integer("last_seq"), Math::max);
+      case "kind" ->
+          row.optionalText("state").ifPresent(digest -> to.usedKinds.put(new Kind(key), digest));
+      default -> to.hasKnownId = true;
     }
     return true;
   }

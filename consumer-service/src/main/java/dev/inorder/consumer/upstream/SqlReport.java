@@ -1,10 +1,10 @@
 package dev.inorder.consumer.upstream;
 
-import dev.inorder.consumer.model.ChangePage.UnhandledEvent;
 import dev.inorder.consumer.model.FlowProgress.Stall;
 import dev.inorder.consumer.model.ParkedFlow;
 import dev.inorder.consumer.model.Projection;
-import dev.inorder.consumer.model.Projection.StepOutcome;
+import dev.inorder.consumer.model.StepOutcome;
+import dev.inorder.consumer.model.UnhandledEvent;
 import dev.inorder.consumer.store.ParkedTable;
 import dev.inorder.consumer.store.ProjectionTable;
 import dev.inorder.consumer.store.SqlUnappliedEvents;

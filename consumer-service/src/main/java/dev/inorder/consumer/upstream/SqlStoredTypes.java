@@ -37,14 +37,14 @@ final class SqlStoredTypes {
 
   /** Notes which release has served a page. */
   void note(Feed.Page page) {
-    isProducerCurrent = page.bookmark().isPresent();
-    hasReread |= page.coversStoredTypes() && page.isRewound();
+    isProducerCurrent = !page.isFromRelease03();
+    hasReread |= page.coversStoredTypes() && page.isReread();
     if (!isProducerCurrent && hasReread) {
       rereadAt = System.nanoTime() + REREAD_PAUSE.toNanos();
     }
   }
 
-  List<String> toSend(UpstreamStore.State state) {
+  List<String> toSend(InboxSnapshot state) {
     if (!state.mayLackErasures() || !isProducerCurrent || System.nanoTime() - rereadAt < 0) {
       storedTypes = List.of();
     } else if (storedTypes.isEmpty()) {

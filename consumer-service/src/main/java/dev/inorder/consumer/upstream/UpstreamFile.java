@@ -9,8 +9,8 @@ import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.tls.Authorities;
 import dev.inorder.nodefile.ConfigValue;
 import dev.inorder.nodefile.Credentials;
-import dev.inorder.nodefile.NodeFile.TypeNames;
-import dev.inorder.nodefile.NodeFile.UpstreamNames;
+import dev.inorder.nodefile.TypeNames;
+import dev.inorder.nodefile.UpstreamNames;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
@@ -166,14 +166,5 @@ public final class UpstreamFile {
         .filter(from -> from.word().equals(value.text().toLowerCase(Locale.ROOT)))
         .findFirst()
         .orElseThrow(() -> value.invalid("must be " + rule));
-  }
-
-  /**
-   * The feeds that a consumer reads.
-   *
-   * @param reader its name at their producers; present if there are any
-   */
-  public record Upstreams(Optional<String> reader, List<Upstream> all) {
-    public static final Upstreams NONE = new Upstreams(Optional.empty(), List.of());
   }
 }

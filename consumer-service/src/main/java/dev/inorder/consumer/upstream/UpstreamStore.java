@@ -1,32 +1,24 @@
 package dev.inorder.consumer.upstream;
 
-import dev.inorder.consumer.apply.Applier.ApplyEvent;
+import dev.inorder.consumer.apply.ApplyEvent;
+import dev.inorder.consumer.continuity.KindChangeTable;
 import dev.inorder.consumer.inbox.SqlInbox;
-import dev.inorder.consumer.model.ChangePage.UnhandledEvent;
-import dev.inorder.consumer.model.InboxEntry.EventContext;
-import dev.inorder.consumer.model.OperatorAction;
 import dev.inorder.consumer.model.ParkedFlow;
-import dev.inorder.consumer.model.Provenance;
-import dev.inorder.consumer.model.ReceiveOutcome;
+import dev.inorder.consumer.model.UnhandledEvent;
 import dev.inorder.consumer.source.OriginStore;
-import dev.inorder.consumer.store.KindChangeTable;
 import dev.inorder.consumer.store.OperatorActionTable;
 import dev.inorder.consumer.store.ParkedTable;
 import dev.inorder.consumer.store.SourceTable;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.queue.QueueStore;
-import dev.inorder.consumer.upstream.SqlPageIntake.ApplyOnArrival;
-import dev.inorder.consumer.upstream.SqlPageIntake.ChainEndCache;
-import dev.inorder.event.Event;
-import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.SourceId;
 import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.kit.database.CommitUnknown;
 import dev.inorder.storage.Database;
-import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
+import dev.inorder.storage.Sql;
 import dev.inorder.storage.Transaction;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -34,7 +26,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -42,19 +33,20 @@ import java.util.function.Supplier;
  * queues each event that is simply its flow's next (decision 0046).
  */
 public final class UpstreamStore {
-  /** Skips the queries that would find nothing, since an idle reader runs this again and again. */
+  /** This also says which further queries would find nothing, which spares an idle reader them. */
   private static final String STATE =
       """
-      SELECT (SELECT source FROM source WHERE one = 1), from_now, cursor, version, reported,
-        (SELECT max(position) FROM act WHERE event_id IS NOT NULL), (SELECT min(flow_id) FROM parked), (%s),
-        CASE WHEN erasure_cursor = cursor THEN 0 ELSE 1 END
+      SELECT (SELECT source FROM source WHERE one = 1) AS source, from_now, cursor, version, reported,
+        (SELECT max(position) FROM act WHERE event_id IS NOT NULL) AS last_action,
+        (SELECT min(flow_id) FROM parked) AS first_parked, (%s) AS kind_change,
+        CASE WHEN erasure_cursor = cursor THEN 0 ELSE 1 END AS may_lack_erasures
       FROM upstream ORDER BY one DESC LIMIT 1\
       """
           .formatted(KindChangeTable.LATEST);
 
   /**
-   * An old snapshot keeps a version of the row for every page. The live one is near the end of the
-   * index.
+   * While any long transaction is open, PostgreSQL keeps a dead version of this row for each page.
+   * Reading the index backwards finds the live one without visiting them all.
    */
   private static final Sql MOVE =
       Sql.on(
@@ -66,7 +58,10 @@ public final class UpstreamStore {
           """,
           "", " AND ctid = (SELECT ctid FROM upstream ORDER BY one DESC LIMIT 1)");
 
-  /** A shortcut that fails may have waited seconds for a lock, which must not recur per page. */
+  /**
+   * Applying on arrival, the shortcut, may fail after waiting seconds for a lock. It is then left
+   * out for this long, so that not every page waits.
+   */
   private static final Duration WITHOUT_SHORTCUT = Duration.ofMinutes(1);
 
   /** An operator's action or a failing handler is reported this much later at most. */
@@ -78,27 +73,27 @@ public final class UpstreamStore {
   private final Supplier<List<UnhandledEvent>> unhandled;
   private final String identity;
   private final String place;
-  private final Optional<ApplyOnArrival> shortcut;
+  private final Optional<SqlApplyOnArrival> shortcut;
 
   /** The state after the last page, if only the cursor has changed. */
-  private Optional<State> next = Optional.empty();
+  private Optional<InboxSnapshot> next = Optional.empty();
 
   private long readAt;
   private long shortcutFrom = System.nanoTime();
-  private final ChainEndCache chains = new ChainEndCache();
+  private final SqlFlowEnds ends = new SqlFlowEnds();
 
   /**
    * Prepares to read into an inbox.
    *
    * @param place its schema or file, for messages
    * @param unhandled finds the flows that a subscription is not handling
-   * @param shortcut empty if events are applied only on request
+   * @param shortcut empty if {@code CONSUMER_APPLY} is manual
    */
   public UpstreamStore(
       SqlInbox inbox,
       String place,
       Supplier<List<UnhandledEvent>> unhandled,
-      Optional<ApplyOnArrival> shortcut) {
+      Optional<SqlApplyOnArrival> shortcut) {
     this.shortcut = shortcut;
     this.database = inbox.database();
     this.inbox = inbox;
@@ -108,52 +103,27 @@ public final class UpstreamStore {
     this.place = place;
   }
 
-  private record Stored(
-      Optional<SourceId> source,
-      Optional<Definition.From> from,
-      String cursor,
-      long version,
-      long reported,
-      long lastAction,
-      boolean hasParked,
-      long kindChange,
-      boolean mayLackErasures) {
-    static Stored read(Row row) {
-      return new Stored(
-          row.optionalText(1).map(SourceId::new),
-          LeaseStore.readFrom(row),
-          row.text(3),
-          row.integer(4),
-          row.integer(5),
-          row.integer(6),
-          row.optionalText(7).isPresent(),
-          row.integer(8),
-          row.flag(9));
-    }
-  }
-
   LeaseStore leases() {
     return new LeaseStore(database);
   }
 
   /** What the next fetch starts from. */
-  public State state(Scope scope) {
+  public InboxSnapshot state(Scope scope) {
     var known = next.filter(ignored -> System.nanoTime() - readAt < STATE_TRUSTED.toNanos());
     next = Optional.empty();
     return known.orElseGet(() -> readState(scope));
   }
 
-  private State readState(Scope scope) {
+  private InboxSnapshot readState(Scope scope) {
     readAt = System.nanoTime();
     var notHandled = unhandled.get();
     return database.read(view -> {
-      var own = view.one(STATE, Stored::read);
-      var now = clock.instant();
+      var own = view.one(STATE, CursorRow::read);
       var parked =
           own.hasParked
               ? ParkedTable.list(view, scope.after(), FeedLimits.REPORTED_FLOWS + 1)
               : List.<ParkedFlow>of();
-      return new State(
+      return new InboxSnapshot(
           identity,
           place,
           own.source,
@@ -166,8 +136,34 @@ public final class UpstreamStore {
           own.lastAction > own.reported
               ? OperatorActionTable.onEvents(view, own.reported + 1, FeedLimits.DECISIONS)
               : List.of(),
-          own.hasParked ? ParkedTable.due(view, now, FeedLimits.FLOWS_BY_SEQ) : List.of());
+          own.hasParked
+              ? ParkedTable.due(view, clock.instant(), FeedLimits.FLOWS_BY_SEQ)
+              : List.of());
     });
+  }
+
+  private record CursorRow(
+      Optional<SourceId> source,
+      Optional<Definition.From> from,
+      String cursor,
+      long version,
+      long reported,
+      long lastAction,
+      boolean hasParked,
+      long kindChange,
+      boolean mayLackErasures) {
+    static CursorRow read(Row row) {
+      return new CursorRow(
+          row.optionalText("source").map(SourceId::new),
+          LeaseStore.readFrom(row),
+          row.text("cursor"),
+          row.integer("version"),
+          row.integer("reported"),
+          row.integer("last_action"),
+          row.optionalText("first_parked").isPresent(),
+          row.integer("kind_change"),
+          row.flag("may_lack_erasures"));
+    }
   }
 
   /**
@@ -179,7 +175,7 @@ public final class UpstreamStore {
       return store(request, page, from, Optional.empty());
     }
     try {
-      return store(request, page, from, shortcut.map(ApplyOnArrival::forPage));
+      return store(request, page, from, shortcut.map(SqlApplyOnArrival::forPage));
     } catch (CommitUnknown e) {
       throw e;
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
@@ -192,45 +188,44 @@ public final class UpstreamStore {
   }
 
   private Optional<StoredPage> store(
-      Feed.Fetch request, Feed.Page page, Definition.From from, Optional<ApplyOnArrival> taken) {
+      Feed.Fetch request, Feed.Page page, Definition.From from, Optional<SqlApplyOnArrival> taken) {
     var state = request.state();
-    chains.continueAt(state.version());
-    var intake =
+    ends.continueAt(state.version());
+    var written =
         database.write(tx -> {
           tx.reusePlans();
           var survey = SqlPageSurvey.later(tx, page.entries());
           if (!moveCursor(tx, state, page, from)) {
-            return Optional.<SqlPageIntake>empty();
+            return Optional.<Supplier<StoredPage>>empty();
           }
           if (!state.source().equals(Optional.of(page.source()))) {
             OriginStore.settle(tx, page.source(), clock.instant());
-            SourceTable.require(
-                tx, new Provenance(Optional.of(page.source()), Optional.empty(), Map.of()));
+            SourceTable.require(tx, Optional.of(page.source()));
           }
-          var each =
-              new SqlPageIntake(
-                  tx, survey.get(), chains, state.from().orElse(from), clock.instant());
-          each.store(request.flows(), page, inbox, taken);
-          return Optional.of(each);
+          return Optional.of(
+              new SqlPageIntake(tx, inbox, ends, taken)
+                  .store(request.flows(), page, survey.get(), state.from().orElse(from)));
         });
-    intake.ifPresent(stored -> chains.remember(state.version() + 1, stored.links()));
+    var stored = written.map(Supplier::get);
+    stored.ifPresent(each -> ends.remember(state.version() + 1, each.ends()));
     next =
-        intake
-            .filter(stored ->
-                stored.isAllApplied(page) && !page.hasForgotten() && !page.coversStoredTypes())
+        stored
+            .flatMap(StoredPage::applied)
+            .filter(applied -> applied.round().applied().size() == page.entries().size())
+            .filter(ignored -> !page.hasForgotten() && !page.coversStoredTypes())
             .flatMap(ignored -> state.movedTo(page.cursor()));
-    return intake.map(SqlPageIntake::kept);
+    return stored;
   }
 
   /** A producer that was restored, or has forgotten this reader, hears of every action again. */
   private static boolean moveCursor(
-      Transaction tx, State state, Feed.Page page, Definition.From from) {
+      Transaction tx, InboxSnapshot state, Feed.Page page, Definition.From from) {
     long reported =
         page.hasForgotten()
             ? 0
             : state.actions().isEmpty() ? -1 : state.actions().getLast().position();
-    // A page without a bookmark is from release 0.3, which knows no past types.
-    boolean keepsPastTypes = page.bookmark().isPresent() && !page.hasForgotten();
+    // A producer that does not know the reader's dropped types has left out their erasures.
+    boolean keepsPastTypes = !page.isFromRelease03() && !page.hasForgotten();
     return tx.change(
             MOVE.in(tx),
             page.cursor(),
@@ -244,74 +239,14 @@ public final class UpstreamStore {
         == 1;
   }
 
-  /**
-   * One snapshot of the inbox.
-   *
-   * @param consumer the identity of its database
-   * @param place its schema or file
-   * @param from empty until the first page is stored
-   * @param kindChange see {@link KindChangeTable#LATEST}
-   * @param mayLackErasures whether the cursor may have passed those of a dropped type
-   * @param actions the operator actions that the producer has yet to hear of
-   * @param due the parked flows whose backoff is over
-   */
-  public record State(
-      String consumer,
-      String place,
-      Optional<SourceId> source,
-      Optional<Definition.From> from,
-      String cursor,
-      long version,
-      long kindChange,
-      boolean mayLackErasures,
-      Report report,
-      List<OperatorAction> actions,
-      List<ParkedFlow> due) {
-    State with(List<OperatorAction> fewer) {
-      return new State(
-          consumer,
-          place,
-          source,
-          from,
-          cursor,
-          version,
-          kindChange,
-          mayLackErasures,
-          report,
-          fewer,
-          due);
-    }
-
-    /** The state after a page that was wholly applied; empty if it could differ in more. */
-    Optional<State> movedTo(String next) {
-      boolean isPlain =
-          from.isPresent() && report.isWhole() && report.behind.isEmpty() && actions.isEmpty();
-      return isPlain
-          ? Optional.of(
-              new State(
-                  consumer,
-                  place,
-                  source,
-                  from,
-                  next,
-                  version + 1,
-                  kindChange,
-                  mayLackErasures,
-                  report,
-                  actions,
-                  due))
-          : Optional.empty();
-    }
-  }
-
   /** The flows to report on: as many as fit after an ID, and some others by name. */
   public record Scope(Optional<FlowId> after, Collection<FlowId> named) {}
 
   /**
-   * The flows of a scope that are behind the cursor.
+   * The flows of a scope that are behind.
    *
    * @param through the end of the range of IDs; empty if it has none
-   * @param behind all in the range, those that are merely unhandled last
+   * @param behind all in the range; those that are applied but not handled come last
    * @param named those among the flows that the scope names
    */
   public record Report(
@@ -324,14 +259,6 @@ public final class UpstreamStore {
       return after.isEmpty() && through.isEmpty();
     }
   }
-
-  /** What became of a page's events, and the flows that are parked for a new reason. */
-  public record StoredPage(
-      List<ReceiveOutcome> outcomes,
-      Map<EventId, EventContext> contexts,
-      Set<Event> voided,
-      List<ParkedFlow> parked,
-      Optional<AppliedOnArrival> applied) {}
 
   /** What was applied and queued together with a page. */
   public record AppliedOnArrival(ApplyEvent.Round round, List<QueueStore.CaughtUp> caughtUp) {}

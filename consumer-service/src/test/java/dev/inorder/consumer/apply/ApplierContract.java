@@ -9,10 +9,10 @@ import static dev.inorder.consumer.Samples.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.StoreContract;
+import dev.inorder.consumer.model.ApplyRun;
+import dev.inorder.consumer.model.Effect;
 import dev.inorder.consumer.model.Projection;
-import dev.inorder.consumer.model.Projection.ApplyRun;
-import dev.inorder.consumer.model.Projection.Effect;
-import dev.inorder.consumer.model.Projection.StepOutcome;
+import dev.inorder.consumer.model.StepOutcome;
 import dev.inorder.event.ApplyWord;
 import dev.inorder.event.BlockReason;
 import dev.inorder.event.Event;

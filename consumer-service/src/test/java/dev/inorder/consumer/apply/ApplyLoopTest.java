@@ -3,9 +3,8 @@ package dev.inorder.consumer.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inorder.consumer.apply.Applier.ApplyEvent;
 import dev.inorder.consumer.apply.FakeLedger.Turn;
-import dev.inorder.consumer.model.Projection.StepOutcome;
+import dev.inorder.consumer.model.StepOutcome;
 import dev.inorder.event.FlowId;
 import java.time.Duration;
 import java.time.Instant;

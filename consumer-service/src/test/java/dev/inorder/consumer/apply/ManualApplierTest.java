@@ -2,9 +2,9 @@ package dev.inorder.consumer.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.consumer.model.Projection.ApplyRun;
-import dev.inorder.consumer.model.Projection.ApplyRun.Unfinished;
-import dev.inorder.consumer.model.Projection.StepOutcome;
+import dev.inorder.consumer.model.ApplyRun;
+import dev.inorder.consumer.model.ApplyRun.Unfinished;
+import dev.inorder.consumer.model.StepOutcome;
 import dev.inorder.event.ApplyWord;
 import dev.inorder.event.BlockReason;
 import dev.inorder.event.EventId;

@@ -9,10 +9,10 @@ import static dev.inorder.consumer.Samples.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.StoreContract;
+import dev.inorder.consumer.continuity.Provenance;
 import dev.inorder.consumer.inbox.Inbox.InboxLimits;
+import dev.inorder.consumer.model.EventContext;
 import dev.inorder.consumer.model.InboxEntry;
-import dev.inorder.consumer.model.InboxEntry.EventContext;
-import dev.inorder.consumer.model.Provenance;
 import dev.inorder.consumer.model.ReceiveOutcome;
 import dev.inorder.consumer.model.ReceiveOutcome.Accepted;
 import dev.inorder.consumer.model.ReceiveOutcome.Duplicate;

@@ -3,8 +3,8 @@ package dev.inorder.consumer.inbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.SqlStores;
+import dev.inorder.consumer.model.Effect;
 import dev.inorder.consumer.model.InboxEntry;
-import dev.inorder.consumer.model.Projection.Effect;
 import dev.inorder.consumer.store.EffectTable;
 import dev.inorder.consumer.store.InboxTable;
 import dev.inorder.consumer.store.SqlInboxPages;
@@ -129,7 +129,7 @@ class InboxQueryCostTest {
         "receiving " + seq,
         () -> {
           var ledger = new SqlReceiveBatch(tx, List.of(event), false);
-          assertThat(ledger.recorded(tx, event)).isPresent();
+          assertThat(ledger.recorded(event)).isPresent();
           assertThat(ledger.holder(event)).contains(event.eventId());
         });
     check("applying", () -> SqlUnappliedEvents.toApply(tx, FLOW, 2 * THIRD, 64));

@@ -7,9 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.inorder.consumer.inbox.Inbox.InboxLimits;
-import dev.inorder.consumer.inbox.ReceiveRule.Capacity;
+import dev.inorder.consumer.model.EventContext;
 import dev.inorder.consumer.model.InboxEntry;
-import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.model.Projection;
 import dev.inorder.consumer.model.ReceiveOutcome;
 import dev.inorder.consumer.model.ReceiveOutcome.Accepted;
@@ -37,8 +36,8 @@ class ReceiveRuleTest {
   private static final Optional<EventId> NOBODY = Optional.empty();
   private static final Optional<InboxEntry> NOTHING = Optional.empty();
   private static final InboxLimits LIMITS = new InboxLimits(10, 5);
-  private static final Capacity EMPTY = room(0, 0, 0);
-  private static final Capacity FULL = room(10, 0, 0);
+  private static final InboxCapacity EMPTY = room(0, 0, 0);
+  private static final InboxCapacity FULL = room(10, 0, 0);
 
   @Test
   void aNewEventAtAFreePlaceIsAccepted() {
@@ -93,7 +92,7 @@ class ReceiveRuleTest {
 
   @Test
   void nothingIsLookedUpWhereSoLittleWaitsThatNoFlowCanBeFull() {
-    var room = new Capacity(LIMITS, 4, () -> fail("counted"), () -> fail("looked up"));
+    var room = new InboxCapacity(LIMITS, 4, () -> fail("counted"), () -> fail("looked up"));
     assertThat(receive(A1, room)).isEqualTo(new Accepted(A1));
   }
 
@@ -108,15 +107,15 @@ class ReceiveRuleTest {
     assertThat(new InboxFull(A1.eventId()).word()).isEqualTo(ReceiveWord.INBOX_FULL);
   }
 
-  private static ReceiveOutcome receive(Event event, Capacity room) {
+  private static ReceiveOutcome receive(Event event, InboxCapacity room) {
     return ReceiveRule.decide(event, NOTHING, NOBODY, room);
   }
 
-  private static Capacity room(long waiting, long waitingOfFlow, long lastSeq) {
+  private static InboxCapacity room(long waiting, long waitingOfFlow, long lastSeq) {
     var flow =
         new Projection(
             A1.flowId(), lastSeq, new Standing("new", 0), History.UNKNOWN, Optional.empty());
-    return new Capacity(LIMITS, waiting, () -> waitingOfFlow, () -> flow);
+    return new InboxCapacity(LIMITS, waiting, () -> waitingOfFlow, () -> flow);
   }
 
   private static InboxEntry entry(Event event, InboxState state) {

@@ -6,13 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inorder.consumer.SqlStores;
 import dev.inorder.consumer.apply.Applier;
-import dev.inorder.consumer.apply.Applier.ApplyEvent;
+import dev.inorder.consumer.apply.ApplyEvent;
 import dev.inorder.consumer.apply.ApplyLoop;
 import dev.inorder.consumer.apply.SqlApplier;
+import dev.inorder.consumer.continuity.Provenance;
 import dev.inorder.consumer.inbox.Inbox.InboxLimits;
+import dev.inorder.consumer.model.ApplyRun;
 import dev.inorder.consumer.model.InboxEntry;
-import dev.inorder.consumer.model.Projection.ApplyRun;
-import dev.inorder.consumer.model.Provenance;
 import dev.inorder.consumer.model.ReceiveOutcome;
 import dev.inorder.consumer.model.ReceiveOutcome.Duplicate;
 import dev.inorder.consumer.model.ReceiveOutcome.IdConflict;

@@ -7,12 +7,12 @@ import static dev.inorder.consumer.Samples.stepOfSchema2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.StoreContract;
+import dev.inorder.consumer.model.Effect;
 import dev.inorder.consumer.model.FlowProgress;
 import dev.inorder.consumer.model.FlowProgress.Next;
 import dev.inorder.consumer.model.InboxEntry;
 import dev.inorder.consumer.model.Projection;
-import dev.inorder.consumer.model.Projection.Effect;
-import dev.inorder.consumer.model.Projection.StepOutcome;
+import dev.inorder.consumer.model.StepOutcome;
 import dev.inorder.event.BlockReason;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;

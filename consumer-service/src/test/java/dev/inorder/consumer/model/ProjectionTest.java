@@ -8,11 +8,10 @@ import static dev.inorder.consumer.Samples.stepOfSchema2;
 import static dev.inorder.consumer.Samples.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.consumer.model.Projection.Effect;
-import dev.inorder.consumer.model.Projection.StepOutcome.Applied;
-import dev.inorder.consumer.model.Projection.StepOutcome.Blocked;
-import dev.inorder.consumer.model.Projection.StepOutcome.Gap;
-import dev.inorder.consumer.model.Projection.StepOutcome.Idle;
+import dev.inorder.consumer.model.StepOutcome.Applied;
+import dev.inorder.consumer.model.StepOutcome.Blocked;
+import dev.inorder.consumer.model.StepOutcome.Gap;
+import dev.inorder.consumer.model.StepOutcome.Idle;
 import dev.inorder.event.BlockReason;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;

@@ -11,7 +11,7 @@ import dev.inorder.consumer.StoreContract;
 import dev.inorder.consumer.model.ChangePage;
 import dev.inorder.consumer.model.ChangePage.AppliedPrefix;
 import dev.inorder.consumer.model.FlowProgress.Stall;
-import dev.inorder.consumer.model.Projection.StepOutcome;
+import dev.inorder.consumer.model.StepOutcome;
 import dev.inorder.event.BlockReason;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.inorder.consumer.SqlStores;
 import dev.inorder.consumer.Store;
+import dev.inorder.consumer.continuity.SqlProgressPositions;
 import dev.inorder.consumer.inbox.Inbox.InboxLimits;
 import dev.inorder.consumer.model.ChangePage;
-import dev.inorder.consumer.store.EffectTable;
 import dev.inorder.event.FlowId;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.HeldCommit;
@@ -84,7 +84,10 @@ class SharedChangesTest extends ChangesContract {
               changes()
                   .read(
                       "%s.%s.%s.0-0"
-                          .formatted(database.incarnation(), place, EffectTable.markOf(event)),
+                          .formatted(
+                              database.incarnation(),
+                              place,
+                              SqlProgressPositions.fingerprint(event)),
                       MANY);
       var ids =
           database.read(view ->

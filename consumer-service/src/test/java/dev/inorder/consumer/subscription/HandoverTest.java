@@ -111,7 +111,7 @@ class HandoverTest extends SubscriptionFixture {
     subscribe("old", receiver.webhook(""));
     consumer.post(
         "/subscriptions/old/pause",
-        "{\"actor\":\"a\",\"reason\":\"%s\"}".formatted(Subscription.REWOUND));
+        "{\"actor\":\"a\",\"reason\":\"%s\"}".formatted(Subscription.RESTORED));
 
     subscribe("new", FROM_OLD + receiver.webhook(""));
 

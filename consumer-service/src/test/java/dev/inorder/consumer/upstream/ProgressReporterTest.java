@@ -2,6 +2,7 @@ package dev.inorder.consumer.upstream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.consumer.continuity.ReaderDatabase;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.BehindFlow;
@@ -63,15 +64,18 @@ class ProgressReporterTest {
     assertThat(request.report().isComplete()).isFalse();
   }
 
-  private static UpstreamStore.State state(UpstreamStore.Report report) {
-    return new UpstreamStore.State(
+  private static InboxSnapshot state(UpstreamStore.Report report) {
+    return new InboxSnapshot(
         "c", "", Optional.empty(), Optional.empty(), "", 0, 0, false, report, List.of(), List.of());
   }
 
   private static int bytes(Feed.Fetch request) {
     return FetchJson.bytes(
         FetchJson.write(
-            CALLER, request, new Feed.Replica("a.b.c.d", List.of(), Optional.empty(), List.of())));
+            CALLER,
+            request,
+            new Feed.Replica(
+                new ReaderDatabase("a.b.c.d", Optional.empty()), List.of(), List.of())));
   }
 
   private static BehindFlow failing(String flow) {

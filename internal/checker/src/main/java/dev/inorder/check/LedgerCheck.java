@@ -200,7 +200,7 @@ public final class LedgerCheck {
     record Committed(EventId event, Digest digest) implements Answered {}
 
     /** It is refused, and was never committed in another answer. */
-    record Refused(EventId event) implements Answered {}
+    record NeverCommitted(EventId event) implements Answered {}
 
     /**
      * Compares with what the producer has. A deleted event leaves no ID behind, so as many
@@ -239,7 +239,7 @@ public final class LedgerCheck {
                     .formatted(digest, found.map(Digest::value).orElse("nothing")));
           }
         }
-        case Refused(var event) ->
+        case NeverCommitted(var event) ->
             ProducerRows.body(producer, event.value())
                 .ifPresent(body -> report.add(Kind.REFUSED_AND_KEPT, event.value(), body));
       }

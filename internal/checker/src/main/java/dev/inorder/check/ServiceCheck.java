@@ -33,7 +33,7 @@ public final class ServiceCheck {
    * @param key the source's name or ID; empty for the producer, and for a first source without an
    *     ID
    */
-  public record Part(
+  public record CheckedPart(
       Optional<Storage> producer, Optional<Storage> source, Optional<String> key, Report report) {}
 
   private record Source(Storage storage, Optional<String> key, Optional<SourceId> id) {
@@ -64,7 +64,7 @@ public final class ServiceCheck {
   }
 
   /** Checks the producer and every source. */
-  public static List<Part> all(Optional<Storage> producerDb, Optional<Storage> consumerDb) {
+  public static List<CheckedPart> all(Optional<Storage> producerDb, Optional<Storage> consumerDb) {
     var id = producerDb.flatMap(ServiceCheck::idOf);
     var parts =
         new ArrayList<>(
@@ -78,7 +78,8 @@ public final class ServiceCheck {
         .filter(ignored -> parts.stream().allMatch(part -> part.producer.isEmpty()))
         .ifPresent(alone ->
             parts.addFirst(
-                new Part(producerDb, Optional.empty(), Optional.empty(), checkAlone(alone))));
+                new CheckedPart(
+                    producerDb, Optional.empty(), Optional.empty(), checkAlone(alone))));
     return parts;
   }
 
@@ -87,7 +88,7 @@ public final class ServiceCheck {
    *
    * @throws DatabaseUnusable if the consumer has none with this name or ID
    */
-  public static Part one(Optional<Storage> producerDb, Storage consumerDb, String key) {
+  public static CheckedPart one(Optional<Storage> producerDb, Storage consumerDb, String key) {
     var sources = sources(consumerDb);
     var source =
         sources.stream()
@@ -113,7 +114,7 @@ public final class ServiceCheck {
     return report;
   }
 
-  private static Part check(Optional<Storage> producerDb, Source source) {
+  private static CheckedPart check(Optional<Storage> producerDb, Source source) {
     Report report;
     try {
       report =
@@ -127,7 +128,7 @@ public final class ServiceCheck {
       report = new Report();
       report.add(Fault.Kind.MISSING_SOURCE, source.key.get(), String.valueOf(e.getMessage()));
     }
-    return new Part(producerDb, Optional.of(source.storage), source.key, report);
+    return new CheckedPart(producerDb, Optional.of(source.storage), source.key, report);
   }
 
   private static Optional<SourceId> idOf(Storage producerDb) {

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.inorder.check.Fault.Kind;
 import dev.inorder.check.LedgerCheck.Answered;
 import dev.inorder.check.LedgerCheck.Answered.Committed;
-import dev.inorder.check.LedgerCheck.Answered.Refused;
+import dev.inorder.check.LedgerCheck.Answered.NeverCommitted;
 import dev.inorder.check.Report.Count;
 import dev.inorder.consumer.inbox.SqlInboxArchive;
 import dev.inorder.consumer.store.ConsumerSchema;
@@ -211,13 +211,14 @@ class LedgerCheckTest {
   @Test
   void whatClientsWereAnsweredMustBeThere() {
     var told = new Committed(new EventId("C1"), step("C", 1).digest());
-    assertThat(databases.check(List.of(told, new Refused(new EventId("R1")))).isInOrder()).isTrue();
+    assertThat(databases.check(List.of(told, new NeverCommitted(new EventId("R1")))).isInOrder())
+        .isTrue();
     assertFound(
         databases.check(
             List.of(
                 new Committed(new EventId("L1"), step("C", 1).digest()),
                 new Committed(new EventId("C2"), step("C", 1).digest()),
-                new Refused(new EventId("A1")))),
+                new NeverCommitted(new EventId("A1")))),
         "ANSWERED_AND_LOST L1, ANSWERED_AND_LOST C2, REFUSED_AND_KEPT A1");
   }
 

@@ -2,9 +2,9 @@ package dev.inorder.console;
 
 import dev.inorder.event.Json;
 import dev.inorder.event.StrictJson;
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Route;
 import java.util.List;
@@ -41,7 +41,7 @@ interface Backend extends AutoCloseable {
       return routes.get().stream()
           .filter(route -> route.method().equals(method) && route.path().equals(path))
           .findFirst()
-          .orElseThrow(() -> new Refused(ProblemCode.NOT_FOUND.problem("no route " + path)))
+          .orElseThrow(() -> new RequestRejected(ProblemCode.NOT_FOUND.problem("no route " + path)))
           .endpoint()
           .answer(request);
     }
@@ -55,7 +55,7 @@ interface Backend extends AutoCloseable {
                 && StrictJson.read(response.body()) instanceof StrictJson.Reading.Read(var json)
             ? Optional.of(json)
             : Optional.empty();
-      } catch (Refused e) {
+      } catch (RequestRejected e) {
         return Optional.empty();
       }
     }

@@ -1,7 +1,7 @@
 package dev.inorder.console;
 
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

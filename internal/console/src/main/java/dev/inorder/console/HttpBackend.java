@@ -8,7 +8,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.Json;
 import dev.inorder.event.Limits;
 import dev.inorder.kit.http.Problem;
-import dev.inorder.kit.http.Problem.ProblemCode;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
 import dev.inorder.peer.PeerFailed;

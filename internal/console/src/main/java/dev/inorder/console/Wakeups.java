@@ -4,9 +4,9 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.inorder.event.Fields;
+import dev.inorder.kit.http.EventStream;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
-import dev.inorder.kit.http.Response.EventStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

@@ -5,19 +5,6 @@ import { byId, el } from './dom.js';
 import { hasRelay } from './network.js';
 import { ageOf, bytes, duration, plural } from './words.js';
 
-const HOLDS = {
-  relay: () => ["the relay's consumer", 'Start the relay, or resolve the stalled flows.'],
-  reader: name => [`reader ${name}`, 'Start it, or delete it if it is gone permanently.'],
-  no_reader: () => ['the lack of a reader', 'The events stay until the first reader has fetched.'],
-  subscription: name =>
-    name
-      ? [`subscription ${name}`, 'Resume it, fix its handler, or skip the events.']
-      : ['a subscription', 'The hold ends once it is created or deleted.'],
-  restored: () => ['a restore', 'Run ./inorder resume.'],
-  diverged: () => ['diverged flows', 'Run ./inorder check.'],
-  unknown_type: () => ['an unknown flow type', 'Register its definition.'],
-};
-
 const section = byId('retention');
 
 /** Each load has its own element, so that a late response cannot replace a newer one. */
@@ -62,8 +49,9 @@ function described(found, source) {
   ];
 }
 
-function holdLine({ by, name, oldest, flow_id: flow }, amount, source) {
-  const [holder, remedy] = HOLDS[by]?.(name) ?? [by, ''];
+/** A service before release 0.5 sends neither holder nor advice. */
+function holdLine(hold, amount, source) {
+  const { by, name = '', holder = `${by} ${name}`.trim(), advice = '', oldest, flow_id: flow } = hold;
   return el(
     'p',
     el('strong', `Held back by ${holder}: `),
@@ -71,7 +59,7 @@ function holdLine({ by, name, oldest, flow_id: flow }, amount, source) {
     oldest ? [ageOf(oldest), ' old, '] : [],
     'in flow ',
     el('a', { class: 'id', href: link({ source, flow }) }, flow),
-    `. ${remedy}`,
+    `. ${advice}`,
   );
 }
 

@@ -12,6 +12,8 @@ public final class FeedLimits {
   /** A page takes no further event once its bodies add up to this many bytes. */
   public static final int PAGE_BYTES = Limits.CLAIM_BYTES;
 
+  public static final int CURSOR_CHARACTERS = 16_384;
+
   /** Flows that one request fetches by seq. */
   public static final int FLOWS_BY_SEQ = 100;
 

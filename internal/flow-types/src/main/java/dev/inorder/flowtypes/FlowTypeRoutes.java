@@ -4,12 +4,12 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.inorder.kit.http.Problem;
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.FlowTypes;
 import dev.inorder.types.InvalidFlowType;
@@ -71,7 +71,7 @@ public record FlowTypeRoutes(FlowTypes types) {
     try {
       return FlowType.parse(definition);
     } catch (InvalidFlowType e) {
-      throw new Refused(Problem.ofWhole(String.valueOf(e.getMessage())));
+      throw new RequestRejected(Problem.ofWhole(String.valueOf(e.getMessage())));
     }
   }
 }

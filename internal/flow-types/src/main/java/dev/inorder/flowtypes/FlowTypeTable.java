@@ -159,8 +159,8 @@ ON CONFLICT (type) DO UPDATE SET digest = excluded.digest, definition = excluded
 
     private Optional<FlowType> read(Kind kind, String name) {
       var stored =
-          tx.find(OF_KIND, row -> new Stored(row.text(1), row.flag(2)), kind.value(), name);
-      var digest = stored.map(Stored::digest);
+          tx.find(OF_KIND, row -> new TypeVersion(row.text(1), row.flag(2)), kind.value(), name);
+      var digest = stored.map(TypeVersion::digest);
       if (stored.isPresent() && !stored.get().isUsed) {
         unused.add(kind);
         if (tx.dialect() == Dialect.POSTGRES) {
@@ -171,5 +171,5 @@ ON CONFLICT (type) DO UPDATE SET digest = excluded.digest, definition = excluded
     }
   }
 
-  private record Stored(String digest, boolean isUsed) {}
+  private record TypeVersion(String digest, boolean isUsed) {}
 }

@@ -7,8 +7,8 @@ import dev.inorder.event.EventFields;
 import dev.inorder.event.Json;
 import dev.inorder.event.Limits;
 import dev.inorder.event.StoredBody;
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
+import dev.inorder.kit.http.RequestRejected;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -25,7 +25,7 @@ public final class HttpEventBodies {
    */
   public static byte[] check(byte[] body, String kind) {
     if (EventFields.isOversized(body, kind)) {
-      throw new Refused(
+      throw new RequestRejected(
           ProblemCode.PAYLOAD_TOO_LARGE.problem(
               "the body may be at most %d bytes, or %d if it is valid JSON with a typed kind like order.placed"
                   .formatted(Limits.BODY_BYTES, Limits.TYPED_BODY_BYTES)));
@@ -42,7 +42,7 @@ public final class HttpEventBodies {
       readings.add(read.apply(element));
       total += bytes.applyAsInt(readings.getLast());
       if (total > Limits.BATCH_BYTES) {
-        throw new Refused(
+        throw new RequestRejected(
             ProblemCode.PAYLOAD_TOO_LARGE.problem(
                 "the events of a batch may have at most %d bytes in canonical form"
                     .formatted(Limits.BATCH_BYTES)));

@@ -7,7 +7,7 @@ import dev.inorder.event.Fields;
 import dev.inorder.event.Intervention;
 import dev.inorder.event.Signature;
 import dev.inorder.kit.http.Problem;
-import dev.inorder.kit.http.Problem.ProblemCode;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
 import java.util.Set;

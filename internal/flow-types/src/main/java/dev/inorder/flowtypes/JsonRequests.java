@@ -6,9 +6,9 @@ import dev.inorder.event.Json;
 import dev.inorder.event.Limits;
 import dev.inorder.event.StrictJson;
 import dev.inorder.kit.http.Problem;
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +23,8 @@ public final class JsonRequests {
   public static Json parse(byte[] body) {
     return switch (StrictJson.read(body)) {
       case StrictJson.Reading.Read(var value) -> value;
-      case StrictJson.Reading.NotJson(var fault) -> throw new Refused(invalid(List.of(fault)));
+      case StrictJson.Reading.NotJson(var fault) ->
+          throw new RequestRejected(invalid(List.of(fault)));
     };
   }
 
@@ -75,7 +76,7 @@ public final class JsonRequests {
 
   public static void requireNone(List<Fault> faults) {
     if (!faults.isEmpty()) {
-      throw new Refused(invalid(faults));
+      throw new RequestRejected(invalid(faults));
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.inorder.flowtypes;
 
-import dev.inorder.storage.Dialect.Sql;
+import dev.inorder.storage.Sql;
 import dev.inorder.storage.service.Archive;
 import dev.inorder.types.FlowType;
 import java.util.List;

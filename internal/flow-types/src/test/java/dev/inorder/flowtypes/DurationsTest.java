@@ -3,7 +3,7 @@ package dev.inorder.flowtypes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inorder.flowtypes.retention.EventDeleter.RetentionSetting;
+import dev.inorder.flowtypes.retention.RetentionSetting;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.types.internal.Durations;

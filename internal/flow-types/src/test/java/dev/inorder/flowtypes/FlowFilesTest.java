@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.inorder.event.Data;
 import dev.inorder.event.Fault;
 import dev.inorder.event.Kind;
-import dev.inorder.flowtypes.FlowFiles.FlowFile;
 import dev.inorder.types.FlowFolder;
 import java.io.IOException;
 import java.nio.file.Files;

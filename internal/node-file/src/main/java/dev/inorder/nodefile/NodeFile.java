@@ -2,21 +2,16 @@ package dev.inorder.nodefile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inorder.event.SourceId;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.storage.postgres.Pools;
 import dev.inorder.storage.postgres.PostgresUrl;
-import dev.inorder.types.FlowType;
 import dev.inorder.types.internal.Durations;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -223,67 +218,5 @@ public final class NodeFile {
 
   NodeTokens tokens() {
     return new NodeTokens(get("tokens"), get("tokens_file"));
-  }
-
-  /** The keys of a mapping of upstreams. Each ends the name of a schema or of a SQLite file. */
-  public static final class UpstreamNames {
-    private static final Pattern OF_OTHER_FILES =
-        Pattern.compile("lock|moved|restoring|.*-(wal|shm|journal)");
-
-    private UpstreamNames() {}
-
-    /**
-     * The keys, in the file's order.
-     *
-     * @throws dev.inorder.kit.service.Settings.SettingsInvalid if one is invalid, or two would
-     *     share a schema
-     */
-    public static List<String> read(ConfigValue upstreams) {
-      Map<String, String> bySchema = new HashMap<>();
-      for (var member : upstreams.members()) {
-        var name = member.key();
-        if (!ServiceName.isValid(name) && SourceId.parse(name).isEmpty()) {
-          throw member.invalid("must be a source ID, or " + ServiceName.RULE);
-        }
-        requireUnreserved(member, name);
-        var other = bySchema.put(name.replace('-', '_'), name);
-        if (other != null) {
-          throw member.invalid(
-              "would share a schema with %s, because their names differ only in - and _"
-                  .formatted(other));
-        }
-      }
-      return upstreams.members().stream().map(ConfigValue::key).toList();
-    }
-
-    static void requireUnreserved(ConfigValue value, String name) {
-      if (OF_OTHER_FILES.matcher(name).matches()) {
-        throw value.invalid(
-            "is reserved for files beside a SQLite database, as are lock, moved, restoring and names that end in -wal, -shm or -journal");
-      }
-    }
-  }
-
-  /** A list of flow types in a file. */
-  public static final class TypeNames {
-    private TypeNames() {}
-
-    /**
-     * At least one name, without repetitions.
-     *
-     * @throws dev.inorder.kit.service.Settings.SettingsInvalid otherwise
-     */
-    public static List<String> read(ConfigValue list) {
-      var names = list.words().stream().distinct().toList();
-      if (names.isEmpty()) {
-        throw list.invalid("is empty; name a flow type, or remove the key for all of them");
-      }
-      if (!names.stream().allMatch(FlowType::isName)) {
-        throw list.invalid(
-            "must list flow types such as order, not kinds such as order.paid; a type "
-                + FlowType.NAME_RULE);
-      }
-      return names;
-    }
   }
 }

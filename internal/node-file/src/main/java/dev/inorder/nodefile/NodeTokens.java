@@ -3,7 +3,6 @@ package dev.inorder.nodefile;
 import dev.inorder.kit.http.Tokens;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
-import dev.inorder.nodefile.NodeFile.TypeNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -87,7 +87,7 @@ public interface Database extends AutoCloseable {
   /** What tells this database from every other, its copies excepted. */
   String identity();
 
-  /** What tells it from its copies, too: it is another one since an older state was restored. */
+  /** An ID that changes whenever this database notices that it was restored to an older state. */
   String incarnation();
 
   /** The same for frequent calls, without a read for each. */

@@ -1,8 +1,5 @@
 package dev.inorder.storage;
 
-import java.util.Collection;
-import java.util.List;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -60,27 +57,5 @@ public enum Dialect {
         .mapToObj(each ->
             Character.isLetterOrDigit(each) ? Character.toString(each) : "\\+%06X".formatted(each))
         .collect(Collectors.joining("", "U&\"", "\""));
-  }
-
-  /** A statement that is written differently for each engine. */
-  public record Sql(String sqlite, String postgres) {
-    /** The same statement on another table or view, whose name replaces each {@code %1$s}. */
-    public static Sql on(String template, String sqliteTable, String postgresTable) {
-      return new Sql(template.formatted(sqliteTable), template.formatted(postgresTable));
-    }
-
-    public String in(Snapshot view) {
-      return view.dialect() == Dialect.SQLITE ? sqlite : postgres;
-    }
-  }
-
-  /**
-   * An argument for PostgreSQL's {@code ?::text[]}. A collection would be bound as JSON, and a lone
-   * array would be spread over the parameters.
-   */
-  public record TextArray(List<String> texts) {
-    public static <T> TextArray of(Collection<T> values, Function<T, String> text) {
-      return new TextArray(values.stream().map(text).toList());
-    }
   }
 }

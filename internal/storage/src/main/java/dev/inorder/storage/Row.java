@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The present row of a result; columns are counted from 1 in the order of the select list. */
+/** The current row of a result. A column is read by its name, or by its number from 1. */
 public final class Row {
   private final ResultSet result;
 
@@ -24,6 +24,10 @@ public final class Row {
         .orElseThrow(() -> new IllegalStateException("column " + column + " is null"));
   }
 
+  public String text(String column) {
+    return text(number(column));
+  }
+
   public Optional<String> optionalText(int column) {
     try {
       return Optional.ofNullable(result.getString(column));
@@ -32,12 +36,20 @@ public final class Row {
     }
   }
 
+  public Optional<String> optionalText(String column) {
+    return optionalText(number(column));
+  }
+
   public long integer(int column) {
     try {
       return result.getLong(column);
     } catch (SQLException e) {
       throw new SqlFailure("column " + column, e);
     }
+  }
+
+  public long integer(String column) {
+    return integer(number(column));
   }
 
   /** Milliseconds since 1970 as an instant. */
@@ -50,9 +62,25 @@ public final class Row {
     }
   }
 
+  public Optional<Instant> time(String column) {
+    return time(number(column));
+  }
+
   public boolean flag(int column) {
     try {
       return result.getBoolean(column);
+    } catch (SQLException e) {
+      throw new SqlFailure("column " + column, e);
+    }
+  }
+
+  public boolean flag(String column) {
+    return flag(number(column));
+  }
+
+  private int number(String column) {
+    try {
+      return result.findColumn(column);
     } catch (SQLException e) {
       throw new SqlFailure("column " + column, e);
     }

@@ -1,7 +1,6 @@
 package dev.inorder.storage;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.inorder.storage.Dialect.TextArray;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

@@ -1,7 +1,6 @@
 package dev.inorder.storage;
 
 import dev.inorder.kit.database.StorageUnavailable;
-import dev.inorder.storage.Dialect.Sql;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

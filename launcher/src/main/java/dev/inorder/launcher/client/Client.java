@@ -141,7 +141,7 @@ public final class Client {
     var target = url.resolve(prefix + path).toURL();
     var connection =
         proxy.isPresent()
-            ? ProxiedConnection.open(target, proxy.get())
+            ? openThroughProxy(target, proxy.get())
             : (HttpURLConnection) target.openConnection();
     connection.setRequestMethod(method);
     connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
@@ -181,39 +181,35 @@ public final class Client {
     }
   }
 
-  /** Opens a connection of the JDK's plain client through a proxy. */
-  static final class ProxiedConnection {
-    private ProxiedConnection() {}
+  private static HttpURLConnection openThroughProxy(URL url, ForwardProxy proxy)
+      throws IOException {
+    var connection = (HttpURLConnection) url.openConnection(proxy.address());
+    if (url.getProtocol().equals("https")) {
+      proxy.login().map(TunnelLogin::new).ifPresent(connection::setAuthenticator);
+    } else {
+      proxy
+          .authorization()
+          .ifPresent(value -> connection.setRequestProperty("Proxy-Authorization", value));
+    }
+    return connection;
+  }
 
-    static HttpURLConnection open(URL url, ForwardProxy proxy) throws IOException {
-      var connection = (HttpURLConnection) url.openConnection(proxy.address());
-      if (url.getProtocol().equals("https")) {
-        proxy.login().map(TunnelLogin::new).ifPresent(connection::setAuthenticator);
-      } else {
-        proxy
-            .authorization()
-            .ifPresent(value -> connection.setRequestProperty("Proxy-Authorization", value));
-      }
-      return connection;
+  /** Responds once, because the JDK would repeat a wrong password until the account is locked. */
+  private static final class TunnelLogin extends Authenticator {
+    private final ForwardProxy.Login login;
+    private boolean isUsed;
+
+    TunnelLogin(ForwardProxy.Login login) {
+      this.login = login;
     }
 
-    /** Responds once, because the JDK would repeat a wrong password until the account is locked. */
-    private static final class TunnelLogin extends Authenticator {
-      private final ForwardProxy.Login login;
-      private boolean isUsed;
-
-      TunnelLogin(ForwardProxy.Login login) {
-        this.login = login;
+    @Override
+    protected @Nullable PasswordAuthentication getPasswordAuthentication() {
+      if (isUsed || getRequestorType() != RequestorType.PROXY) {
+        return null;
       }
-
-      @Override
-      protected @Nullable PasswordAuthentication getPasswordAuthentication() {
-        if (isUsed || getRequestorType() != RequestorType.PROXY) {
-          return null;
-        }
-        isUsed = true;
-        return new PasswordAuthentication(login.user(), login.password().toCharArray());
-      }
+      isUsed = true;
+      return new PasswordAuthentication(login.user(), login.password().toCharArray());
     }
   }
 }

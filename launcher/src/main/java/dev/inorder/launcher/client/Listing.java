@@ -2,9 +2,9 @@ package dev.inorder.launcher.client;
 
 import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
+import dev.inorder.launcher.terminal.Details;
+import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Output;
-import dev.inorder.launcher.terminal.Output.Details;
 import dev.inorder.launcher.terminal.Table;
 import java.util.Optional;
 import picocli.CommandLine.Option;

@@ -38,4 +38,11 @@ public final class NodeOption {
     }
     return Optional.ofNullable(file);
   }
+
+  /** The PostgreSQL schema of the producer or the consumer: the node's, or else the default. */
+  public String schema(Service service) {
+    return service == Service.PRODUCER
+        ? file().map(NodeFile::outboxSchema).orElse("outbox")
+        : file().map(NodeFile::inboxSchema).orElse("inbox");
+  }
 }

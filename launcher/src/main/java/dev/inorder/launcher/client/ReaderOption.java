@@ -57,7 +57,7 @@ public final class ReaderOption {
    *
    * @throws CommandFailed unless it responds, has that name, and reads this producer
    */
-  public Server connect(String name, Feed feed, Servers servers) {
+  public Server connect(String name, ReaderList feed, Servers servers) {
     var consumer =
         given(name)
             .or(() ->
@@ -117,6 +117,6 @@ public final class ReaderOption {
     var variables = new HashMap<>(System.getenv());
     variables.keySet().removeAll(Set.of(Server.TOKEN, Server.TOKEN + "_FILE"));
     token.ifPresent(text -> variables.put(Server.TOKEN, text));
-    return new Server(Service.CONSUMER, url, List.of(new Settings(variables)));
+    return new Server(Service.CONSUMER, url, List.of(new Settings(variables)), Server.READ_TIMEOUT);
   }
 }

@@ -12,8 +12,8 @@ import dev.inorder.kit.proxy.Proxies;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.launcher.client.Client.Reply;
 import dev.inorder.launcher.terminal.CommandFailed;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
 import dev.inorder.launcher.terminal.ExactJson;
+import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Hint;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -29,6 +29,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.StreamSupport;
 import javax.net.ssl.HttpsURLConnection;
 
 /**
@@ -36,22 +37,16 @@ import javax.net.ssl.HttpsURLConnection;
  * command: {@link CommandFailed} says why.
  */
 public final class Server {
-  private static final int READ_TIMEOUT_MS = 10_000;
+  static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
   static final String TOKEN = "INORDER_TOKEN";
 
   private final Service service;
   private final Optional<ForwardProxy> proxy;
-  private final List<Settings> credentials;
   private final List<Client> clients;
 
   /** The next credentials are tried where those before lack a route's role. */
-  Server(Service service, URI url, List<Settings> credentials) {
-    this(service, url, credentials, READ_TIMEOUT_MS);
-  }
-
-  private Server(Service service, URI url, List<Settings> credentials, int readTimeoutMs) {
+  Server(Service service, URI url, List<Settings> credentials, Duration readTimeout) {
     this.service = service;
-    this.credentials = credentials;
     this.proxy = Proxies.select(credentials.getFirst(), url);
     this.clients =
         credentials.stream()
@@ -60,7 +55,7 @@ public final class Server {
                     url,
                     proxy,
                     ExactJson.MAPPER,
-                    connection -> configure(connection, each, readTimeoutMs)))
+                    connection -> configure(connection, each, readTimeout)))
             .toList();
   }
 
@@ -69,8 +64,8 @@ public final class Server {
    * Both are variables, since everybody on a machine can read the options of a command.
    */
   private static void configure(
-      HttpURLConnection connection, Settings settings, int readTimeoutMs) {
-    connection.setReadTimeout(readTimeoutMs);
+      HttpURLConnection connection, Settings settings, Duration readTimeout) {
+    connection.setReadTimeout(Math.toIntExact(readTimeout.toMillis()));
     settings
         .secret(TOKEN, Tokens.ONE, Tokens::token)
         .ifPresent(
@@ -82,22 +77,17 @@ public final class Server {
     }
   }
 
-  public Server withReadTimeout(Duration timeout) {
-    return new Server(service, url(), credentials, Math.toIntExact(timeout.toMillis()));
-  }
-
   public JsonNode get(Query query) {
     return requireDone(ask("GET", query, Optional.empty())).body();
   }
 
   /** The answer, or nothing where there is no such thing. */
   public Optional<JsonNode> find(Query query) {
-    var answer = ask("GET", query, Optional.empty());
-    if (answer.status() == 404) {
+    var found = findIfSupported(query);
+    if (found.isEmpty()) {
       requireRightService();
-      return Optional.empty();
     }
-    return Optional.of(requireDone(answer).body());
+    return found;
   }
 
   /** The same for a route that an older service lacks, without asking which service this is. */
@@ -150,9 +140,17 @@ public final class Server {
     return items;
   }
 
+  /** All items of a list. A page is fetched when its first item is needed. */
+  public Iterable<JsonNode> items(Query query) {
+    return () ->
+        StreamSupport.stream(pages(query, Long.MAX_VALUE).spliterator(), false)
+            .flatMap(page -> page.path("items").valueStream())
+            .iterator();
+  }
+
   /** The pages that hold the first {@code limit} items of a list, each fetched on demand. */
   public Iterable<JsonNode> pages(Query query, long limit) {
-    return () -> new Pages(this, query, limit);
+    return () -> new Pages(query, limit);
   }
 
   /**
@@ -254,16 +252,14 @@ public final class Server {
   }
 
   /** Pages through a list. Pages are also limited in bytes, so a short one need not be the last. */
-  static final class Pages implements Iterator<JsonNode> {
+  private final class Pages implements Iterator<JsonNode> {
     private static final int LARGEST_PAGE = 500;
 
-    private final Server server;
     private final Query query;
     private long remaining;
     private Optional<String> cursor = Optional.empty();
 
-    Pages(Server server, Query query, long limit) {
-      this.server = server;
+    Pages(Query query, long limit) {
       this.query = query;
       this.remaining = limit;
     }
@@ -275,8 +271,7 @@ public final class Server {
 
     @Override
     public JsonNode next() {
-      var page =
-          server.get(query.with("limit", Math.min(LARGEST_PAGE, remaining)).with("cursor", cursor));
+      var page = get(query.with("limit", Math.min(LARGEST_PAGE, remaining)).with("cursor", cursor));
       cursor = Optional.ofNullable(page.path("next_cursor").textValue());
       remaining = cursor.isPresent() ? remaining - page.path("items").size() : 0;
       return page;

@@ -11,10 +11,11 @@ import dev.inorder.kit.text.Printable;
 import dev.inorder.kit.text.Redaction;
 import dev.inorder.launcher.client.SourceOption.Source;
 import dev.inorder.launcher.terminal.CommandFailed;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
+import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.nodefile.NodeFile;
 import dev.inorder.nodefile.NodeVariables;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
@@ -45,6 +46,12 @@ public final class Servers {
 
   @Mixin private NodeOption node = new NodeOption();
 
+  private Duration readTimeout = Server.READ_TIMEOUT;
+
+  public void setReadTimeout(Duration timeout) {
+    readTimeout = timeout;
+  }
+
   /** The file of the node that the command is run for, if there is one. */
   public Optional<NodeFile> nodeFile() {
     return node.file();
@@ -72,7 +79,10 @@ public final class Servers {
             .or(() -> own.map(file -> settings.option("the node's file", file.url(service.name()))))
             .orElseGet(() -> settings.option(port.name(), "http://127.0.0.1:" + port.text()));
     return new Server(
-        service, url(address), own.map(NodeVariables::credentials).orElse(List.of(settings)));
+        service,
+        url(address),
+        own.map(NodeVariables::credentials).orElse(List.of(settings)),
+        readTimeout);
   }
 
   static URI url(Setting address) {
@@ -128,8 +138,8 @@ public final class Servers {
         .findFirst();
   }
 
-  public Feed feed() {
-    return Feed.of(producer());
+  public ReaderList feed() {
+    return ReaderList.of(producer());
   }
 
   public List<Source> sources() {
@@ -181,7 +191,7 @@ public final class Servers {
       return Optional.of(chooseAmong(sources));
     }
     try {
-      return ofProducer(sources.stream().map(Source::id).toList());
+      return ofProducer(sources);
     } catch (CommandFailed e) {
       if (readsOrServesFeeds()) {
         return Optional.of(chooseAmong(sources));
@@ -195,9 +205,7 @@ public final class Servers {
    */
   public Optional<String> relayedSource() {
     var sources = sources();
-    return Source.anyNamed(sources)
-        ? Optional.of(producerSource())
-        : ofProducer(sources.stream().map(Source::id).toList());
+    return Source.anyNamed(sources) ? Optional.of(producerSource()) : ofProducer(sources);
   }
 
   /** A node's own feed is one upstream among the others, unless the producer was named. */
@@ -218,7 +226,8 @@ public final class Servers {
                     + String.join(" or --source ", keys)));
   }
 
-  private Optional<String> ofProducer(List<Optional<String>> sources) {
+  private Optional<String> ofProducer(List<Source> all) {
+    var sources = all.stream().map(Source::id).toList();
 
     if (sources.size() > 1) {
       return Optional.of(requireAmong(sources, producerSourceAmong(sources)));

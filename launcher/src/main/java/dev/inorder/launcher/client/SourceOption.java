@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.launcher.terminal.CommandFailed;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
+import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Output;
 import java.util.List;
 import java.util.Optional;
@@ -99,7 +99,7 @@ public final class SourceOption {
       return sources.stream().flatMap(each -> each.key().stream()).toList();
     }
 
-    static boolean anyNamed(List<Source> sources) {
+    public static boolean anyNamed(List<Source> sources) {
       return sources.stream().anyMatch(each -> each.name.isPresent());
     }
   }

@@ -7,8 +7,8 @@ import dev.inorder.check.ServiceCheck;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.client.SourceOption;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
 import dev.inorder.launcher.terminal.ExactJson;
+import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Output;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,10 +53,8 @@ public final class CheckCommand implements Callable<Integer> {
       return print(
           ServiceCheck.all(Optional.of(databases.producer()), databases.find(Service.CONSUMER)));
     }
-    if (producer.isEmpty() && new Settings(System.getenv()).has("CONSUMER_UPSTREAMS")) {
-      return print(ServiceCheck.all(producer, Optional.of(databases.consumer())));
-    }
-    if (!ServiceCheck.isPipe(databases.producer(), databases.consumer())) {
+    if ((producer.isEmpty() && new Settings(System.getenv()).has("CONSUMER_UPSTREAMS"))
+        || !ServiceCheck.isPipe(databases.producer(), databases.consumer())) {
       return print(ServiceCheck.all(producer, Optional.of(databases.consumer())));
     }
     var report = LedgerCheck.of(databases.producer(), databases.consumer(), List.of());
@@ -65,14 +63,14 @@ public final class CheckCommand implements Callable<Integer> {
   }
 
   /** The JSON has the members of a single report, for all parts together, and then each part. */
-  private int print(List<ServiceCheck.Part> parts) {
+  private int print(List<ServiceCheck.CheckedPart> parts) {
     if (databases.isGiven(Service.PRODUCER)
         && parts.stream()
             .noneMatch(part -> part.producer().isPresent() && part.source().isPresent())) {
       output.warn(
           "no checked source belongs to the producer of --producer-db, so the two are not compared");
     }
-    var total = Report.sum(parts.stream().map(ServiceCheck.Part::report).toList());
+    var total = Report.sum(parts.stream().map(ServiceCheck.CheckedPart::report).toList());
     var json = json(total);
     List<String> lines = new ArrayList<>();
     for (var part : parts) {
@@ -91,7 +89,7 @@ public final class CheckCommand implements Callable<Integer> {
     return exitCode(total).code();
   }
 
-  private static String heading(ServiceCheck.Part part) {
+  private static String heading(ServiceCheck.CheckedPart part) {
     var source =
         part.source()
             .map(each -> part.key().map("Source "::concat).orElse("Consumer") + " in " + each);

@@ -56,11 +56,11 @@ final class Databases {
   }
 
   Storage producer() {
-    return present(storage(Service.PRODUCER), "--producer-db");
+    return present(Service.PRODUCER);
   }
 
   Storage consumer() {
-    return present(storage(Service.CONSUMER), "--consumer-db");
+    return present(Service.CONSUMER);
   }
 
   /**
@@ -74,9 +74,7 @@ final class Databases {
             && !new DatabaseVariable(new Settings(System.getenv()), service.prefix() + "DB").isSet()
             && storage(service) instanceof LocalFile(var path)
             && !Files.exists(path);
-    return isAbsent
-        ? Optional.empty()
-        : Optional.of(service == Service.PRODUCER ? producer() : consumer());
+    return isAbsent ? Optional.empty() : Optional.of(present(service));
   }
 
   boolean isGiven(Service service) {
@@ -133,11 +131,13 @@ final class Databases {
                 new DatabaseVariable(settings, variable).read("data/" + service.word() + ".db")));
   }
 
-  private static Storage present(Storage storage, String option) {
+  private Storage present(Service service) {
+    var storage = storage(service);
     if (storage instanceof LocalFile(var path) && !Files.isRegularFile(path)) {
       throw wrongUse(
-          "%s %s; specify the database with %s FILE"
-              .formatted(path, Files.exists(path) ? "is not a file" : "does not exist", option));
+          "%s %s; specify the database with --%s-db FILE"
+              .formatted(
+                  path, Files.exists(path) ? "is not a file" : "does not exist", service.word()));
     }
     return storage;
   }

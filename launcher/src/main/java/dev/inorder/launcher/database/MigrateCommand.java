@@ -6,8 +6,7 @@ import dev.inorder.kit.service.Setting;
 import dev.inorder.launcher.client.NodeOption;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.terminal.CommandFailed;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
-import dev.inorder.nodefile.NodeFile;
+import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.storage.postgres.PostgresUrl;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.storage.sqlite.files.Links;
@@ -68,15 +67,9 @@ public @Command(
     var consumer = file(Service.CONSUMER);
     // Fails before anything is moved.
     var unused = List.of(service(producer), service(consumer));
-    int code =
-        migrate(
-            producer,
-            PostgresUrl.withSchema(url, node.file().map(NodeFile::outboxSchema).orElse("outbox")));
+    int code = migrate(producer, PostgresUrl.withSchema(url, node.schema(Service.PRODUCER)));
     if (code == 0) {
-      code =
-          migrate(
-              consumer,
-              PostgresUrl.withSchema(url, node.file().map(NodeFile::inboxSchema).orElse("inbox")));
+      code = migrate(consumer, PostgresUrl.withSchema(url, node.schema(Service.CONSUMER)));
     }
     if (code == 0 && to.isPresent()) {
       System.out.println(

@@ -4,12 +4,11 @@ import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.event.SourceId;
-import dev.inorder.kit.service.ServiceName;
 import dev.inorder.launcher.client.NodeOption;
 import dev.inorder.launcher.client.Service;
+import dev.inorder.launcher.client.SourceOption;
 import dev.inorder.launcher.terminal.CommandFailed;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
-import dev.inorder.nodefile.NodeFile;
+import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.postgres.PostgresUrl;
 import dev.inorder.storage.postgres.schema.SchemaScript;
@@ -170,7 +169,7 @@ public final class SchemaCommand implements Callable<Integer> {
       throw wrongUse(
           "--eraser applies only to a node's script; for a producer, GRANT EXECUTE ON FUNCTION outbox.erase to the role");
     }
-    var first = name.orElseGet(() -> defaultSchema(service));
+    var first = name.orElseGet(() -> node.schema(service));
     requireName("--schema", first);
     var target = source.map(key -> schemaOfSource(service, first, key)).orElse(first);
     return withScript(
@@ -184,12 +183,6 @@ public final class SchemaCommand implements Callable<Integer> {
           return from.map(script::upgrade)
               .orElseGet(() -> source.isPresent() ? script.createBeside(first) : script.create());
         });
-  }
-
-  private String defaultSchema(Service service) {
-    return service == Service.PRODUCER
-        ? node.file().map(NodeFile::outboxSchema).orElse("outbox")
-        : node.file().map(NodeFile::inboxSchema).orElse("inbox");
   }
 
   /**
@@ -214,10 +207,7 @@ public final class SchemaCommand implements Callable<Integer> {
     if (service != Service.CONSUMER) {
       throw wrongUse("--source applies only to the consumer");
     }
-    if (!ServiceName.isValid(key) && SourceId.parse(key).isEmpty()) {
-      throw wrongUse("--source %s, or an upstream's name".formatted(SourceId.RULE));
-    }
-    return PostgresUrl.schemaOfSource(first, key);
+    return PostgresUrl.schemaOfSource(first, SourceOption.key(key));
   }
 
   private static void requireRole(String option, String role) {

@@ -1,12 +1,9 @@
 package dev.inorder.launcher.flow;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.inorder.launcher.terminal.Output;
 import dev.inorder.launcher.terminal.Terminal;
 import dev.inorder.launcher.terminal.Text;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Supplier;
 
 /** Describes a flow's base and its erasure for people. */
 public final class DeletionText {
@@ -38,13 +35,6 @@ public final class DeletionText {
             ? "Events up to seq %d are deleted at the %s.".formatted(seq, service)
             : "Events up to seq %d are deleted at the %s; they left the state %s."
                 .formatted(seq, service, flow.at("/base/state").asText()));
-  }
-
-  /** The same for a flow that is looked up, as a note on a list of its events. */
-  static void printBase(Supplier<Optional<JsonNode>> flow, String service, Output output) {
-    if (!output.isJson()) {
-      flow.get().ifPresent(found -> output.print(base(found, service)));
-    }
   }
 
   /** What an erasure waits for, a sentence each. */

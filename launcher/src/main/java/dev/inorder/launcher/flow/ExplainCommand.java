@@ -14,12 +14,11 @@ import dev.inorder.launcher.client.SourceOption.Source;
 import dev.inorder.launcher.network.NetworkText;
 import dev.inorder.launcher.subscription.SubscriptionText;
 import dev.inorder.launcher.terminal.CommandFailed;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
+import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Hint;
 import dev.inorder.launcher.terminal.Output;
 import dev.inorder.launcher.terminal.Terminal;
 import dev.inorder.launcher.terminal.Text;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -213,19 +212,18 @@ public @Command(
   }
 
   private static String move(JsonNode explanation) {
-    var since = explanation.path("since").asText();
     var holder = explanation.path("holder").asText();
     long seq = explanation.path("seq").asLong();
-    var elapsed = Text.ago(since, Instant.now());
+    var elapsed = Text.age(explanation.path("since"));
     return holder.equals("nobody")
-        ? "Finished at seq %d%s.".formatted(seq, since.isEmpty() ? "" : ", " + elapsed + " ago")
+        ? "Finished at seq %d%s.".formatted(seq, elapsed.isEmpty() ? "" : ", " + elapsed + " ago")
         : "Waiting on %s at seq %d%s."
             .formatted(
                 holder.equals("consumer") && explanation.has("reader")
                     ? "reader " + explanation.path("reader").asText()
                     : "the " + holder,
                 seq,
-                since.isEmpty() ? "" : " for " + elapsed);
+                elapsed.isEmpty() ? "" : " for " + elapsed);
   }
 
   private static List<String> sentence(String head, String text, Terminal terminal) {

@@ -7,12 +7,13 @@ import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.SourceOption;
 import dev.inorder.launcher.network.NetworkText;
 import dev.inorder.launcher.terminal.CommandFailed;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
+import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Table;
 import dev.inorder.launcher.terminal.Table.Column;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -111,7 +112,7 @@ public @Command(
     if (servers.knowsConsumer()) {
       ExplainCommand.addConsumersView(found, id, servers, output)
           .filter(servers::isConsumerOutage)
-          .ifPresent(output::failLater);
+          .ifPresent(outage -> output.failLater(outage.exitCode()));
     }
     output.print(found, List::of);
   }
@@ -140,7 +141,7 @@ public @Command(
   private void printNeighbours() {
     var feed = servers.feed();
     var text = new NetworkText(output.terminal());
-    if (!feed.hasRelay() || !feed.readers().isEmpty()) {
+    if (feed.deliversToReaders()) {
       output.print(List.of(""));
       output.print(text.readers(feed.readers()));
     }
@@ -177,18 +178,12 @@ public @Command(
     long applied = found.path("ledgers").path("applied").asLong();
     long after = afterSeq.orElse(Math.max(0, Math.min(committed - STEPS_SHOWN, applied - CONTEXT)));
     var steps = producer.list(Query.outboxOf(flow, after), STEPS_SHOWN);
-    boolean hasRelay = servers.feed().hasRelay();
     var table =
-        new Table(
-            Column.number("seq").at("/event/seq"),
-            Column.text("kind").of(EventTable::kind),
-            Column.id("event").at("/event/event_id"),
-            Column.word("committed").of(ignored -> "yes"),
-            Column.word("accepted")
-                .of(entry -> hasRelay ? accepted(entry) : atReaders(entry, found, "accepted")),
-            Column.word("applied")
-                .of(entry ->
-                    hasRelay ? applied(entry, found) : atReaders(entry, found, "applied")));
+        servers.feed().hasRelay()
+            ? eventTable(FlowCommand::accepted, entry -> applied(entry, found))
+            : eventTable(
+                entry -> atReaders(entry, found, "accepted"),
+                entry -> atReaders(entry, found, "applied"));
     List<String> lines = new ArrayList<>();
     lines.add(heading(flow, found));
     lines.addAll(DeletionText.base(found, "producer"));
@@ -207,6 +202,17 @@ public @Command(
     lines.addAll(
         ExplainCommand.lines(ExplainCommand.ask(producer, flow), servers, output.terminal()));
     return lines;
+  }
+
+  private static Table eventTable(
+      Function<JsonNode, String> accepted, Function<JsonNode, String> applied) {
+    return new Table(
+        Column.number("seq").at("/event/seq"),
+        Column.text("kind").of(EventTable::kind),
+        Column.id("event").at("/event/event_id"),
+        Column.word("committed").of(ignored -> "yes"),
+        Column.word("accepted").of(accepted),
+        Column.word("applied").of(applied));
   }
 
   public static boolean isAcknowledged(JsonNode flow, long seq) {

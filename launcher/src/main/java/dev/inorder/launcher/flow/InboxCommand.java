@@ -36,8 +36,9 @@ public @Command(
     int exitCode =
         listing.show(consumer, selected.with("source", key), output, EventTable.of("state", ""));
     flow.map(id -> Query.of("/projection/", id).with("source", key))
-        .ifPresent(query ->
-            DeletionText.printBase(() -> consumer.findIfSupported(query), "consumer", output));
+        .filter(ignored -> !output.isJson())
+        .flatMap(consumer::findIfSupported)
+        .ifPresent(found -> output.print(DeletionText.base(found, "consumer")));
     return exitCode;
   }
 }

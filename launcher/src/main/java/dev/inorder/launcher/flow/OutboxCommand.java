@@ -44,9 +44,9 @@ public @Command(
             ? EventTable.of("delivery", "/delivery")
             : EventTable.committed();
     int exitCode = listing.show(servers.producer(), listing.select(list), output, table);
-    flow.ifPresent(id ->
-        DeletionText.printBase(
-            () -> servers.producer().findIfSupported(Query.of("/flows/", id)), "producer", output));
+    flow.filter(ignored -> !output.isJson())
+        .flatMap(id -> servers.producer().findIfSupported(Query.of("/flows/", id)))
+        .ifPresent(found -> output.print(DeletionText.base(found, "producer")));
     return exitCode;
   }
 }

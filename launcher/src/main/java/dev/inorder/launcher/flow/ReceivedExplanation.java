@@ -7,7 +7,6 @@ import dev.inorder.launcher.network.NetworkText;
 import dev.inorder.launcher.terminal.Hint;
 import dev.inorder.launcher.terminal.Terminal;
 import dev.inorder.launcher.terminal.Text;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -104,7 +103,7 @@ final class ReceivedExplanation {
   }
 
   private void headline(String text, JsonNode state) {
-    var elapsed = Text.ago(state.path("since").asText(), Instant.now());
+    var elapsed = Text.age(state.path("since"));
     lines.add(
         "%s from %s%s."
             .formatted(text, received.source(), elapsed.isEmpty() ? "" : " for " + elapsed));

@@ -68,15 +68,12 @@ record SourceOverview(
   private List<JsonNode> matching(List<Query> lists) {
     List<JsonNode> flows = new ArrayList<>();
     for (var list : lists) {
-      var pages = servers.consumer().pages(list.with("source", source), Long.MAX_VALUE).iterator();
-      while (flows.size() < limit && pages.hasNext()) {
-        pages
-            .next()
-            .path("items")
-            .valueStream()
-            .filter(flow -> flow.path("flow_id").asText().startsWith(prefix))
-            .limit((long) limit - flows.size())
-            .forEach(flows::add);
+      var items = servers.consumer().items(list.with("source", source)).iterator();
+      while (flows.size() < limit && items.hasNext()) {
+        var flow = items.next();
+        if (flow.path("flow_id").asText().startsWith(prefix)) {
+          flows.add(flow);
+        }
       }
     }
     return flows;

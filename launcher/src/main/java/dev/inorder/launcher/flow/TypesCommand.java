@@ -4,17 +4,18 @@ import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.util.RawValue;
+import dev.inorder.flowtypes.FlowFile;
 import dev.inorder.flowtypes.FlowFiles;
-import dev.inorder.flowtypes.FlowFiles.FlowFile;
 import dev.inorder.launcher.client.ClientCommand;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.Server;
 import dev.inorder.launcher.client.Service;
 import dev.inorder.launcher.client.SourceOption;
+import dev.inorder.launcher.client.SourceOption.Source;
 import dev.inorder.launcher.stack.Up;
 import dev.inorder.launcher.terminal.CommandFailed;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
 import dev.inorder.launcher.terminal.ExactJson;
+import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Hint;
 import dev.inorder.launcher.terminal.Table;
 import dev.inorder.launcher.terminal.Table.Column;
@@ -111,12 +112,13 @@ public @Command(
   private Optional<JsonNode> consumerTypes() {
     try {
       // Without a source, a consumer that has no types of its own shows those of its upstream.
-      boolean hasUpstream = servers.sources().stream().anyMatch(each -> each.name().isPresent());
-      var own = hasUpstream ? servers.relayedSource() : Optional.empty();
+      var own = Source.anyNamed(servers.sources()) ? servers.relayedSource() : Optional.empty();
       return Optional.of(servers.consumer().get(TYPES.with("source", own)));
     } catch (CommandFailed e) {
       output.warn(String.valueOf(e.getMessage()));
-      Optional.of(e).filter(servers::isConsumerOutage).ifPresent(output::failLater);
+      if (servers.isConsumerOutage(e)) {
+        output.failLater(e.exitCode());
+      }
       return Optional.empty();
     }
   }

@@ -1,5 +1,6 @@
 package dev.inorder.launcher.network;
 
+import static dev.inorder.launcher.terminal.Text.age;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,7 +11,6 @@ import dev.inorder.launcher.terminal.Table.Column;
 import dev.inorder.launcher.terminal.Terminal;
 import dev.inorder.launcher.terminal.Text;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -45,7 +45,7 @@ public record NetworkText(Terminal terminal) {
                     Column.number("seq"),
                     Column.word("cause"),
                     Column.text("reason"),
-                    Column.text("for").of(each -> ago(each.path("since"))))
+                    Column.text("for").of(each -> age(each.path("since"))))
                 .withNote(each -> each.path("detail").asText())
                 .add(flows)
                 .linesOr("No stalled flows.", terminal));
@@ -86,7 +86,7 @@ public record NetworkText(Terminal terminal) {
             Column.number("lag"),
             Column.text("last contact")
                 .of(each ->
-                    each.has("last_contact") ? ago(each.path("last_contact")) + " ago" : "never"),
+                    each.has("last_contact") ? age(each.path("last_contact")) + " ago" : "never"),
             Column.number("parked flows").at("/parked_flows"),
             Column.id("url").of(each -> each.path("url").asText("(own feed)")))
         .withNote(each -> each.has("unknown_types") ? unknownTypes(each) : failure(each))
@@ -111,7 +111,7 @@ public record NetworkText(Terminal terminal) {
         ? "Upstream %s has been failing for %s: %s"
             .formatted(
                 upstream.path("name").asText(),
-                ago(upstream.path("error_since")),
+                age(upstream.path("error_since")),
                 upstream.path("error").asText())
         : "";
   }
@@ -127,7 +127,7 @@ public record NetworkText(Terminal terminal) {
                     Column.id("parked flow").at("/flow_id"),
                     Column.number("seq"),
                     Column.text("reason"),
-                    Column.text("for").of(each -> ago(each.path("since"))))
+                    Column.text("for").of(each -> age(each.path("since"))))
                 .add(flows)
                 .lines(terminal));
     lines.add("For a flow's cause and remedy, for example:");
@@ -153,10 +153,6 @@ public record NetworkText(Terminal terminal) {
 
   private static String seconds(JsonNode number) {
     return Text.roughly(Duration.ofSeconds(number.asLong()));
-  }
-
-  private static String ago(JsonNode time) {
-    return Text.ago(time.asText(), Instant.now());
   }
 
   private static String readerNote(JsonNode reader) {

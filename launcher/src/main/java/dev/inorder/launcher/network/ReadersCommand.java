@@ -6,9 +6,9 @@ import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.launcher.client.ClientCommand;
 import dev.inorder.launcher.client.ClientCommand.ActorOption;
-import dev.inorder.launcher.client.Feed;
 import dev.inorder.launcher.client.Query;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
+import dev.inorder.launcher.client.ReaderList;
+import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Hint;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,11 +114,11 @@ public final class ReadersCommand extends ClientCommand {
                 "Its inbox keeps the payloads that it has."));
   }
 
-  private Feed feed() {
+  private ReaderList feed() {
     var producer = servers.producer();
-    return new Feed(
+    return new ReaderList(
         producer
-            .find(Feed.READERS)
+            .find(ReaderList.READERS)
             .orElseThrow(() ->
                 refused(
                     "the producer at %s does not support readers; upgrade it to release 0.3 or newer"
@@ -127,7 +127,7 @@ public final class ReadersCommand extends ClientCommand {
 
   private static Query reader(String name) {
     require(ServiceName.isValid(name) || ServiceName.isOfCopy(name), "takes " + ServiceName.RULE);
-    return Feed.READERS.item(name);
+    return ReaderList.READERS.item(name);
   }
 
   private static void require(boolean condition, String rule) {

@@ -8,7 +8,7 @@ import dev.inorder.launcher.client.ClientCommand;
 import dev.inorder.launcher.client.Listing;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.Servers;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
+import dev.inorder.launcher.terminal.ExitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

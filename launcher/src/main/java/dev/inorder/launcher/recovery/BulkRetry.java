@@ -121,22 +121,20 @@ final class BulkRetry {
             .with("progress", "blocked")
             .with("type", type)
             .with("source", source);
-    for (var page : consumer.pages(blocked, Long.MAX_VALUE)) {
-      page.path("items")
-          .valueStream()
-          .filter(this::isSelected)
-          .forEach(projection -> {
-            var flow = projection.path("flow_id").asText();
-            if (!isDryRun) {
-              consumer.post(
-                  Query.of("/projection/", flow).below("/apply").with("source", source), signature);
-            }
-            var item = projection.withObjectProperty("blocked").put("flow_id", flow);
-            source
-                .filter(key -> SourceId.parse(key).isEmpty())
-                .ifPresent(name -> item.put("source", name));
-            retried.accept(item);
-          });
+    for (var projection : consumer.items(blocked)) {
+      if (!isSelected(projection)) {
+        continue;
+      }
+      var flow = projection.path("flow_id").asText();
+      if (!isDryRun) {
+        consumer.post(
+            Query.of("/projection/", flow).below("/apply").with("source", source), signature);
+      }
+      var item = projection.withObjectProperty("blocked").put("flow_id", flow);
+      source
+          .filter(key -> SourceId.parse(key).isEmpty())
+          .ifPresent(name -> item.put("source", name));
+      retried.accept(item);
     }
   }
 

@@ -8,7 +8,6 @@ import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.Server;
 import dev.inorder.launcher.recovery.InboxReplay.Holder;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.function.BiConsumer;
 
@@ -17,30 +16,28 @@ import java.util.function.BiConsumer;
  * lists. Both are in the order of the flow IDs' UTF-8 bytes.
  */
 final class FlowsAhead {
-  private final Iterator<JsonNode> pages;
-  private Iterator<JsonNode> flows = Collections.emptyIterator();
+  private final Iterator<JsonNode> flows;
   private JsonNode flow = MissingNode.getInstance();
 
   private FlowsAhead(Server producer) {
-    this.pages = producer.pages(new Query("/flows"), Long.MAX_VALUE).iterator();
+    this.flows = producer.items(new Query("/flows")).iterator();
   }
 
   /** Passes each such flow's projection, and the producer's flow, which may be a missing node. */
   static void forEach(Server producer, Holder holder, BiConsumer<JsonNode, JsonNode> action) {
     var committed = new FlowsAhead(producer);
     var projections = new Query("/projection").with("source", holder.source());
-    for (var page : holder.consumer().pages(projections, Long.MAX_VALUE)) {
-      for (var projection : page.path("items")) {
-        var flow = committed.find(projection.path("flow_id").asText());
-        if (projection.path("last_seq").asLong() > flow.path("seq").asLong()) {
-          action.accept(projection, flow);
-        }
+    for (var projection : holder.consumer().items(projections)) {
+      var flow = committed.find(projection.path("flow_id").asText());
+      if (projection.path("last_seq").asLong() > flow.path("seq").asLong()) {
+        action.accept(projection, flow);
       }
     }
   }
 
   private JsonNode find(String wanted) {
-    while (Arrays.compareUnsigned(id().getBytes(UTF_8), wanted.getBytes(UTF_8)) < 0 && hasNext()) {
+    while (Arrays.compareUnsigned(id().getBytes(UTF_8), wanted.getBytes(UTF_8)) < 0
+        && flows.hasNext()) {
       flow = flows.next();
     }
     return id().equals(wanted) ? flow : MissingNode.getInstance();
@@ -48,12 +45,5 @@ final class FlowsAhead {
 
   private String id() {
     return flow.path("flow_id").asText();
-  }
-
-  private boolean hasNext() {
-    while (!flows.hasNext() && pages.hasNext()) {
-      flows = pages.next().path("items").iterator();
-    }
-    return flows.hasNext();
   }
 }

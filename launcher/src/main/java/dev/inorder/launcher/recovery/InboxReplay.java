@@ -40,15 +40,17 @@ final class InboxReplay {
     Map<String, Long> acknowledged() {
       Map<String, Long> seqs = new HashMap<>();
       if (reader.isPresent()) {
-        for (var page : consumer.pages(new Query("/acts").with("source", source), Long.MAX_VALUE)) {
-          page.path("items")
-              .valueStream()
-              .filter(act -> act.path("act").asText().equals("acknowledge"))
-              .forEach(act ->
-                  seqs.merge(act.path("flow_id").asText(), act.path("seq").asLong(), Math::max));
+        for (var act : consumer.items(new Query("/acts").with("source", source))) {
+          if (act.path("act").asText().equals("acknowledge")) {
+            seqs.merge(act.path("flow_id").asText(), act.path("seq").asLong(), Math::max);
+          }
         }
       }
       return seqs;
+    }
+
+    JsonNode projection(String flow) {
+      return consumer.get(Query.of("/projection/", flow).with("source", source));
     }
 
     /** In order of arrival, without the archive. */
@@ -148,20 +150,18 @@ final class InboxReplay {
 
   /** An applied base event is offered by {@link #catchUp}, if the producer needs it. */
   private void replay(Query events, BaseOffers bases) {
-    for (var page : holder.consumer.pages(events, Long.MAX_VALUE)) {
-      for (var item : page.path("items")) {
-        var event = item.path("event");
-        if (!share.admits(event)) {
-          continue;
-        }
-        if (!Recommit.isBase(event)) {
-          recommit.add(item);
-        } else if (!item.path("state").asText().equals("applied")
-            && seq(event) > recommit.committedSeq(event.path("flow_id").asText())) {
-          isInboxRead = false;
-          wasAhead = true;
-          bases.add(this, event);
-        }
+    for (var item : holder.consumer.items(events)) {
+      var event = item.path("event");
+      if (!share.admits(event)) {
+        continue;
+      }
+      if (!Recommit.isBase(event)) {
+        recommit.add(item);
+      } else if (!item.path("state").asText().equals("applied")
+          && seq(event) > recommit.committedSeq(event.path("flow_id").asText())) {
+        isInboxRead = false;
+        wasAhead = true;
+        bases.add(this, event);
       }
     }
   }
@@ -174,26 +174,21 @@ final class InboxReplay {
     }
     var flow = projection.path("flow_id").asText();
     long reached = committed;
-    for (var page : holder.consumer.pages(holder.inbox(flow, committed), Long.MAX_VALUE)) {
-      for (var item : page.path("items")) {
-        var event = item.path("event");
-        if (!share.admits(event)) {
-          return;
-        }
-        if (Recommit.isBase(event)) {
-          bases.add(this, event);
-          return;
-        }
-        reached += seq(event) == reached + 1 ? 1 : 0;
-        recommit.add(item);
+    for (var item : holder.consumer.items(holder.inbox(flow, committed))) {
+      var event = item.path("event");
+      if (!share.admits(event)) {
+        return;
       }
+      if (Recommit.isBase(event)) {
+        bases.add(this, event);
+        return;
+      }
+      reached += seq(event) == reached + 1 ? 1 : 0;
+      recommit.add(item);
     }
     if (reached < projection.path("last_seq").asLong()) {
       // The consumer has deleted events since it listed the flow.
-      offerBase(
-          holder.consumer.get(Query.of("/projection/", flow).with("source", holder.source)),
-          reached,
-          bases);
+      offerBase(holder.projection(flow), reached, bases);
     }
   }
 

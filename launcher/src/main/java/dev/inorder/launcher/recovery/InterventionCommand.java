@@ -10,15 +10,15 @@ import dev.inorder.event.Limits;
 import dev.inorder.launcher.client.Client.Reply;
 import dev.inorder.launcher.client.ClientCommand;
 import dev.inorder.launcher.client.ClientCommand.ActorOption;
-import dev.inorder.launcher.client.Feed;
 import dev.inorder.launcher.client.Query;
+import dev.inorder.launcher.client.ReaderList;
 import dev.inorder.launcher.client.ReaderOption;
 import dev.inorder.launcher.client.Server;
 import dev.inorder.launcher.client.SourceOption;
 import dev.inorder.launcher.flow.ReceivedFlow;
 import dev.inorder.launcher.terminal.CommandFailed;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
 import dev.inorder.launcher.terminal.ExactJson;
+import dev.inorder.launcher.terminal.ExitCode;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -215,16 +215,16 @@ public abstract class InterventionCommand extends ClientCommand {
       var feed = servers.feed();
       var names = new LinkedHashSet<>(readers.names());
       feed.readers().forEach(reader -> names.add(reader.path("name").asText()));
-      if (names.isEmpty() && feed.hasRelay()) {
-        return copyAt(servers.consumer(), servers.relayedSource())
-            .orElseThrow(() ->
-                refused(
-                    "the consumer has no intact copy of %s; pass the original with --file"
-                        .formatted(event)));
-      }
       List<Supplier<Optional<JsonNode>>> holders = new ArrayList<>();
       var source = Optional.of(feed.source());
       if (feed.hasRelay()) {
+        if (names.isEmpty()) {
+          return copyAt(servers.consumer(), servers.relayedSource())
+              .orElseThrow(() ->
+                  refused(
+                      "the consumer has no intact copy of %s; pass the original with --file"
+                          .formatted(event)));
+        }
         holders.add(() -> copyAt(servers.consumer(), source));
       }
       names.forEach(name ->
@@ -235,7 +235,7 @@ public abstract class InterventionCommand extends ClientCommand {
     }
 
     /** The producer checks a copy's flow, but its body only if the flow has a history digest. */
-    private boolean maySupply(String reader, Feed feed, JsonNode copy) {
+    private boolean maySupply(String reader, ReaderList feed, JsonNode copy) {
       var type =
           servers
               .producer()

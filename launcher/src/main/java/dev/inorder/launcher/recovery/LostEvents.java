@@ -131,16 +131,13 @@ final class LostEvents {
       }
       if (!flow.reaches(last)) {
         // The consumer has deleted events since it listed the flow.
-        var projection = Query.of("/projection/", id).with("source", holder.source());
-        add(holder.consumer().get(projection).at("/base/event"));
+        add(holder.projection(id).at("/base/event"));
       }
     });
   }
 
   private void read(Query events, Consumer<JsonNode> action) {
-    for (var page : holder.consumer().pages(events, Long.MAX_VALUE)) {
-      page.path("items").forEach(item -> action.accept(item.path("event")));
-    }
+    holder.consumer().items(events).forEach(item -> action.accept(item.path("event")));
   }
 
   private void add(JsonNode event) {

@@ -2,7 +2,7 @@ package dev.inorder.launcher.recovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.event.Kind;
-import dev.inorder.launcher.client.Feed;
+import dev.inorder.launcher.client.ReaderList;
 import dev.inorder.launcher.client.Servers;
 import java.util.Collection;
 import java.util.Optional;
@@ -27,7 +27,7 @@ record Permission(Scope scope, Set<String> types) {
   }
 
   /** What the reader's tokens permit now. */
-  static Permission of(String reader, Feed feed, Servers servers) {
+  static Permission of(String reader, ReaderList feed, Servers servers) {
     if (!isStatedBy(feed)) {
       // An older producer recorded these types only after it had checked them against the token.
       return feed.reader(reader).map(Permission::typesOf).orElse(NOTHING);
@@ -47,7 +47,7 @@ record Permission(Scope scope, Set<String> types) {
   }
 
   /** Whether the producer is recent enough to say what its tokens permit. */
-  static boolean isStatedBy(Feed feed) {
+  static boolean isStatedBy(ReaderList feed) {
     return feed.response().has("feed_tokens");
   }
 

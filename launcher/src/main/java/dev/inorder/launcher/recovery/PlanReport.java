@@ -24,17 +24,17 @@ final class PlanReport {
   private static final int LISTED_IN_JSON = 1_000;
 
   private final ResumePlan plan;
-  private final List<Part> parts;
+  private final List<ConsumerSection> parts;
 
   /** What is shown of one consumer. */
-  private record Part(
+  private record ConsumerSection(
       InboxReplay.Holder holder,
       List<Lost> toCommit,
       List<Lost> leftOut,
       List<String> definitions) {
-    static Part of(Server producer, Share share) {
+    static ConsumerSection of(Server producer, Share share) {
       var toCommit = share.toCommit();
-      return new Part(
+      return new ConsumerSection(
           share.holder(),
           toCommit,
           share.leftOut(),
@@ -44,7 +44,7 @@ final class PlanReport {
 
   PlanReport(Server producer, ResumePlan plan) {
     this.plan = plan;
-    this.parts = plan.shares().stream().map(share -> Part.of(producer, share)).toList();
+    this.parts = plan.shares().stream().map(share -> ConsumerSection.of(producer, share)).toList();
   }
 
   List<String> lines() {

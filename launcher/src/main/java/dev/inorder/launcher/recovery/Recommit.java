@@ -15,7 +15,6 @@ import dev.inorder.launcher.recovery.InboxReplay.Holder;
 import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.ExactJson;
 import dev.inorder.launcher.terminal.Output;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,9 +34,6 @@ final class Recommit {
   private static final int REFUSALS_SHOWN = 10;
   private static final int REFUSALS_REMEMBERED = 100_000;
   private static final int FLOWS_REMEMBERED = 1_000;
-
-  /** The producer holds recommits back for the first seconds after it has noticed the restore. */
-  private static final Duration READ_TIMEOUT = Duration.ofMinutes(1);
 
   private final Server producer;
   private final Holder holder;
@@ -59,7 +55,7 @@ final class Recommit {
   private String firstCause = "";
 
   Recommit(Server producer, ResumePlan.Share share, Output output) {
-    this.producer = producer.withReadTimeout(READ_TIMEOUT);
+    this.producer = producer;
     this.holder = share.holder();
     this.types = new TypeCopy(producer, holder, output);
     this.acknowledged = share.acknowledged();

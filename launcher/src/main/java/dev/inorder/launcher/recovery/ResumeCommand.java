@@ -10,9 +10,10 @@ import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.SourceOption.Source;
 import dev.inorder.launcher.subscription.SubscriptionText;
 import dev.inorder.launcher.terminal.CommandFailed;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
 import dev.inorder.launcher.terminal.ExactJson;
+import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Hint;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +68,8 @@ public @Command(
 
   @Override
   public Integer call() throws InterruptedException {
+    // The services have only just started, and the producer holds recommits back for some seconds.
+    servers.setReadTimeout(Duration.ofMinutes(1));
     var epoch = servers.producer().get(new Query("/epoch"));
     if (!epoch.has("restored")) {
       output.print(epoch, () -> List.of("Nothing to resume: the producer was not restored."));
@@ -143,7 +146,7 @@ public @Command(
 
   /** Looks at the readers again afterwards, because a new one may have fetched meanwhile. */
   private List<InboxReplay> recover(List<InboxReplay.Holder> first, ObjectNode shown) {
-    var holders = new ArrayList<>(first);
+    var holders = first;
     List<InboxReplay> done = new ArrayList<>();
     while (!holders.isEmpty()) {
       var plan = new ResumePlan(servers.producer(), holders);
@@ -159,11 +162,11 @@ public @Command(
             "recommitted %d other events, but did not resume: %s"
                 .formatted(InboxReplay.total(done), stop.get()));
       }
-      holders.clear();
-      readers.holders(servers).stream()
-          .filter(holder ->
-              done.stream().noneMatch(each -> each.holder().reader().equals(holder.reader())))
-          .forEach(holders::add);
+      holders =
+          readers.holders(servers).stream()
+              .filter(holder ->
+                  done.stream().noneMatch(each -> each.holder().reader().equals(holder.reader())))
+              .toList();
     }
     return done;
   }
@@ -185,7 +188,7 @@ public @Command(
   private void requireRelaysConsumer(String source) {
     try {
       var sources = servers.sources();
-      if (sources.stream().anyMatch(each -> each.name().isPresent())
+      if (Source.anyNamed(sources)
           && !sources.contains(new Source(Optional.empty(), Optional.of(source)))) {
         throw refused(
             "no relay of this producer delivers to %s; set the address with --consumer URL"

@@ -5,7 +5,7 @@ import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.kit.service.ServiceName;
-import dev.inorder.launcher.client.Feed;
+import dev.inorder.launcher.client.ReaderList;
 import dev.inorder.launcher.client.ReaderOption;
 import dev.inorder.launcher.client.Servers;
 import dev.inorder.launcher.terminal.CommandFailed;
@@ -132,7 +132,7 @@ final class ResumeReaders {
     return holders;
   }
 
-  private Permission permission(String name, Feed feed, Servers servers) {
+  private Permission permission(String name, ReaderList feed, Servers servers) {
     var permission = Permission.of(name, feed, servers);
     for (var entry : trusted) {
       var words = words(entry);
@@ -162,13 +162,13 @@ final class ResumeReaders {
         .formatted(problem, ReaderOption.advice(name), name);
   }
 
-  private List<String> silent(Feed feed) {
+  private List<String> silent(ReaderList feed) {
     return names(feed, reader -> !reader.has("ahead")).stream()
         .filter(name -> !excludes(name) && !urls.names().contains(name))
         .toList();
   }
 
-  private static List<String> names(Feed feed, Predicate<JsonNode> filter) {
+  private static List<String> names(ReaderList feed, Predicate<JsonNode> filter) {
     return feed.readers().stream()
         .filter(filter)
         .map(reader -> reader.path("name").asText())

@@ -13,7 +13,7 @@ import dev.inorder.launcher.flow.ExplainCommand;
 import dev.inorder.launcher.flow.FlowCommand;
 import dev.inorder.launcher.flow.ReceivedFlow;
 import dev.inorder.launcher.terminal.CommandFailed;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
+import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Hint;
 import java.util.ArrayList;
 import java.util.List;
@@ -190,7 +190,6 @@ public final class RetryCommand extends ClientCommand {
   }
 
   private int apply(JsonNode found) {
-    long lastSeq = found.at("/ledgers/committed").asLong();
     var query =
         Query.of("/projection/", flow).below("/apply").with("source", servers.relayedSource());
     var run = servers.consumer().post(query, signature()).body();
@@ -203,20 +202,13 @@ public final class RetryCommand extends ClientCommand {
       return tell(
           explain(), "The erasure of flow " + flow + " has not finished.", ExitCode.REFUSED);
     }
-    return stopped.equals("idle")
-        ? sendLast(lastSeq)
-        : tell(
-            run,
-            "Retried flow " + flow + ", but applied nothing: " + stopped + ".",
-            ExitCode.REFUSED);
-  }
-
-  /**
-   * The consumer has nothing to apply of what it had accepted. Either it has done so just now, or
-   * it has lost it; the steps before the last one are then asked for by themselves.
-   */
-  private int sendLast(long lastSeq) {
-    return sendAfter(Math.max(0, lastSeq - 1));
+    if (stopped.equals("idle")) {
+      // The consumer has nothing to apply of what it had accepted. Either it has done so just now,
+      // or it has lost it; the steps before the last one are then asked for by themselves.
+      return sendAfter(Math.max(0, found.at("/ledgers/committed").asLong() - 1));
+    }
+    return tell(
+        run, "Retried flow " + flow + ", but applied nothing: " + stopped + ".", ExitCode.REFUSED);
   }
 
   private JsonNode explain() {

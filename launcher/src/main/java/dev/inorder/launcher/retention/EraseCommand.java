@@ -10,7 +10,7 @@ import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.flow.DeletionText;
 import dev.inorder.launcher.flow.ReceivedFlow;
 import dev.inorder.launcher.terminal.CommandFailed;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
+import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Hint;
 import dev.inorder.launcher.terminal.Text;
 import java.time.Duration;

@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The report of {@code ./inorder retention} for people.
@@ -90,84 +89,47 @@ record RetentionText(Servers servers, Terminal terminal, Optional<Duration> prev
     List<String> lines = new ArrayList<>();
     for (var hold : found.path("held")) {
       var age = Text.ago(hold.path("oldest").asText(), Instant.now());
+      // A service before release 0.5 sends neither holder nor advice.
+      var code = (hold.path("by").asText() + " " + hold.path("name").asText()).strip();
       lines.addAll(
           say(
-              "Held back by %s: %s%s"
+              "Held back by %s: %s, the oldest %sin flow %s"
                   .formatted(
-                      holder(hold),
+                      hold.path("holder").asText(code),
                       amount(hold),
-                      age.isEmpty() ? "" : ", the oldest " + age + " old")));
-      lines.addAll(remedy(hold, Optional.ofNullable(found.path("source").textValue())));
+                      age.isEmpty() ? "" : age + " old ",
+                      hold.path("flow_id").asText())));
+      var advice = hold.path("advice").asText("For the remedy, see docs/operate/retention.md.");
+      lines.addAll(Text.wrapped(advice, terminal.columns(), "    "));
+      commands(hold, Optional.ofNullable(found.path("source").textValue()))
+          .forEach(command -> lines.add("  " + command));
     }
     return lines;
   }
 
-  private static String holder(JsonNode hold) {
-    var by = hold.path("by").asText();
+  /** The commands that go with the service's advice. Only this process knows their options. */
+  private List<String> commands(JsonNode hold, Optional<String> source) {
     var name = hold.path("name").asText();
-    return switch (by) {
-      case "relay" -> "the relay's consumer";
-      case "no_reader" -> "the lack of a reader";
-      case "restored" -> "a restore";
-      case "diverged" -> "diverged flows";
-      case "unknown_type" -> "an unknown flow type";
-      default -> name.isEmpty() ? "a " + by : by + " " + name;
-    };
-  }
-
-  private List<String> remedy(JsonNode hold, Optional<String> source) {
-    var name = hold.path("name").asText();
-    var flow = hold.path("flow_id").asText();
     var options = servers.options();
     return switch (hold.path("by").asText()) {
-      case "relay" ->
-          advise(
-              "Its consumer has not applied them, or has taken over from another one within 30 minutes. Start the relay, or resolve what stalls their flows:",
-              Hint.command("explain", flow, options));
+      case "relay" -> List.of(Hint.command("explain", hold.path("flow_id").asText(), options));
       case "reader" ->
-          Stream.of(
-                  advise(
-                      "It has not applied them. Start it, or resolve its stalled flows:",
-                      Hint.command("readers show", name, options)),
-                  advise(
-                      "If it is gone permanently, delete it:",
-                      Hint.command("readers delete", name, options + " --reason TEXT")))
-              .flatMap(List::stream)
-              .toList();
+          List.of(
+              Hint.command("readers show", name, options),
+              Hint.command("readers delete", name, options + " --reason TEXT"));
       case "subscription" ->
           name.isEmpty()
-              ? advise("It is being created or deleted. The hold ends when that is done.")
-              : advise(
-                  "It has not handled them. Resume it, fix its handler, skip the events, or delete it:",
+              ? List.of()
+              : List.of(
                   Hint.command(
                       "subscriptions show",
                       name,
                       source.map(servers::optionsFor).orElseGet(servers::consumerOptions)));
-      case "no_reader" ->
-          advise("Nobody has received them. They stay until the first reader has fetched.");
-      case "restored" ->
-          advise(
-              "A restored producer deletes nothing until you resume it:",
-              "    " + Hint.of("./inorder resume") + options);
-      case "diverged" ->
-          advise(
-              "The consumer applied other events than these, for example in flow %s. Compare them:"
-                  .formatted(flow),
-              "    " + Hint.of("./inorder check"));
-      case "unknown_type" ->
-          advise(
-              "The definition of their type is missing, for example for flow %s. Register it:"
-                  .formatted(flow),
-              "    " + Hint.of("./inorder types register") + options);
-      default ->
-          advise("This version of the command does not know that hold; upgrade it for advice.");
+      case "restored" -> List.of("    " + Hint.of("./inorder resume") + options);
+      case "diverged" -> List.of("    " + Hint.of("./inorder check"));
+      case "unknown_type" -> List.of("    " + Hint.of("./inorder types register") + options);
+      default -> List.of();
     };
-  }
-
-  private List<String> advise(String advice, String... commands) {
-    var lines = new ArrayList<>(Text.wrapped(advice, terminal.columns(), "    "));
-    Stream.of(commands).map("  "::concat).forEach(lines::add);
-    return lines;
   }
 
   private List<String> count(JsonNode found, String member, String format) {

@@ -1,12 +1,9 @@
 package dev.inorder.launcher.stack;
 
-import static dev.inorder.launcher.terminal.CommandFailed.refused;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.event.FlowShape;
 import dev.inorder.launcher.client.Client;
 import dev.inorder.launcher.client.Service;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -16,13 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.StringJoiner;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
-import picocli.CommandLine.Command;
 
 /** Shows a first-time user what Inorder is for, on the real programs and a scratch folder. */
 public final class Demo implements AutoCloseable {
@@ -36,14 +31,10 @@ public final class Demo implements AutoCloseable {
   private final Queue<String> lastLines = new ConcurrentLinkedQueue<>();
   private volatile boolean isClosed;
 
-  private Demo(Path home, TempFolder folder, PrintStream out) {
-    this.folder = folder;
+  Demo(Path home, PrintStream out) throws IOException {
+    this.folder = TempFolder.make("demo", out);
     this.stack = new Stack(Surroundings.closed(home, folder.path()).forAShortLife(), this::keep);
     this.out = out;
-  }
-
-  public static Demo prepare(Path home, PrintStream out) throws IOException {
-    return new Demo(home, TempFolder.make("demo", out), out);
   }
 
   /**
@@ -194,28 +185,6 @@ public final class Demo implements AutoCloseable {
   private void title(String text) {
     out.println();
     out.println(text);
-  }
-
-  /** {@code ./inorder demo}. */
-  @Command(
-      header = "Demonstrate ordering and recovery in under a minute.",
-      description = {
-        "Run the real services in a temporary folder and show three cases: normal delivery,"
-            + " out-of-order delivery, and a consumer that is killed in the middle of a flow.",
-        "Exit code 0 only if every event was applied exactly once and in order."
-      },
-      footer = {"", "Example: ./inorder demo"})
-  public static final class DemoCommand implements Callable<Integer> {
-    @Override
-    public Integer call() throws IOException {
-      var demo = Demo.prepare(Service.home(), System.out);
-      try (demo) {
-        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(demo::close));
-        return (demo.run() ? ExitCode.DONE : ExitCode.REFUSED).code();
-      } catch (IllegalStateException | UncheckedIOException e) {
-        throw refused(String.valueOf(e.getMessage()));
-      }
-    }
   }
 
   /**

@@ -12,13 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
 
 /** Runs programs until it is told to stop, with one log. */
 public final class Up {
@@ -150,32 +145,5 @@ public final class Up {
 
   private void say(Service service, String line) {
     out.println("%-8s | %s".formatted(service.word(), Printable.escape(line)));
-  }
-
-  /** {@code ./inorder up}. */
-  @Command(
-      header = "Run the services until Ctrl-C.",
-      description = {
-        "Run the producer, consumer and relay on loopback until Ctrl-C, with their data in ./data."
-            + " Name services to run only those, for example one per terminal.",
-        "The producer and consumer register the flow types in ./flows, or else the examples that come with Inorder.",
-        "If one service exits, the others are stopped.",
-        "The default ports are 8081, 8082 and 8083. Settings are environment variables; see"
-            + " docs/reference/configuration.md."
-      },
-      footer = {"", "Example: CONSUMER_APPLY=manual ./inorder up"})
-  public static final class UpCommand implements Callable<Integer> {
-    @Parameters(
-        paramLabel = "SERVICE",
-        split = ",",
-        defaultValue = "producer,consumer,relay",
-        description = "producer, consumer or relay. Default: all three.")
-    private SortedSet<Service> services = new TreeSet<>();
-
-    @Override
-    public Integer call() {
-      var folder = Path.of("").toAbsolutePath();
-      return new Up(Service.home(), folder, services, System.out).run();
-    }
   }
 }

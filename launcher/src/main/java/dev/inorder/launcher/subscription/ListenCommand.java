@@ -15,8 +15,8 @@ import dev.inorder.launcher.client.Server;
 import dev.inorder.launcher.client.SourceOption;
 import dev.inorder.launcher.client.SourceOption.Source;
 import dev.inorder.launcher.terminal.CommandFailed;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
 import dev.inorder.launcher.terminal.ExactJson;
+import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Hint;
 import dev.inorder.launcher.terminal.Output;
 import java.io.IOException;
@@ -149,11 +149,9 @@ public final class ListenCommand extends ClientCommand {
 
   private static CommandFailed refusal(CommandFailed failure, Server consumer) {
     return String.valueOf(failure.getMessage()).contains("CONSUMER_WEBHOOK_HOSTS")
-        ? new CommandFailed(
-            ExitCode.REFUSED,
+        ? failure.asRefusal(
             "the consumer refuses webhooks to %s; add it to CONSUMER_WEBHOOK_HOSTS (%s)"
-                .formatted(WebhookReceiver.HOST, SAME_MACHINE),
-            failure.problem())
+                .formatted(WebhookReceiver.HOST, SAME_MACHINE))
         : SubscriptionsCommand.explained(failure, consumer);
   }
 
@@ -234,7 +232,7 @@ public final class ListenCommand extends ClientCommand {
         output.warn(
             Hint.of("failed to delete the subscription; run ./inorder subscriptions delete ")
                 + name);
-        output.failLater(e);
+        output.failLater(e.exitCode());
       }
     }
   }

@@ -2,8 +2,7 @@ package dev.inorder.launcher.subscription;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.inorder.launcher.terminal.CommandFailed;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
+import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Hint;
 import dev.inorder.launcher.terminal.Output;
 import java.util.ArrayList;
@@ -126,10 +125,9 @@ record ManyFailures(SubscriptionClient client, Output output, String connection)
     if (action.equals("skip")
         && result.has("done")
         && result.path("done").asLong() < result.path("flows").asLong()) {
-      var why =
-          "the other flows were being tried, or had failed again; pause the subscription, and repeat the dry run";
-      output.warn(why);
-      output.failLater(new CommandFailed(ExitCode.NOT_YET, why));
+      output.warn(
+          "the other flows were being tried, or had failed again; pause the subscription, and repeat the dry run");
+      output.failLater(ExitCode.NOT_YET);
     }
   }
 

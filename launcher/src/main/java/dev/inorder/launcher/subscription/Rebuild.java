@@ -5,7 +5,7 @@ import static dev.inorder.launcher.terminal.CommandFailed.refused;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.launcher.terminal.CommandFailed;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
+import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Output;
 import dev.inorder.launcher.terminal.Question;
 import java.io.IOException;
@@ -50,6 +50,12 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
     private boolean isReaderDone;
 
     @Option(
+        names = "--marks-outdated",
+        description =
+            "Whatever empties the tables of a webhook receiver or Kafka reader also marks its records of repeats as outdated.")
+    private boolean marksOutdated;
+
+    @Option(
         names = {"-y", "--yes"},
         description =
             "Do not ask before a replay or a rebuild, and rebuild even if events are no longer stored or a replica of 0.4 runs. Resume even an unfinished rebuild.")
@@ -74,8 +80,11 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
   void preview() {
     var plan = client.preview(request);
     var status = client.statusWithReader();
-    var lines = describe(status, plan);
+    var lines = describe(plan);
     doubt(status).ifPresent(why -> lines.add("It needs --reader-done, because " + why + "."));
+    if (needsMarking(status)) {
+      lines.add("It needs --marks-outdated. " + MARK_OUTDATED);
+    }
     output.print(plan, () -> lines);
   }
 
@@ -132,7 +141,7 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
         hasReader(status)
             ? List.of("No handler is running. Now empty your tables.", MARK_OUTDATED)
             : List.of("No handler is running. Now empty your tables."),
-        "Are they empty?")) {
+        hasReader(status) ? "Are they empty, and the records marked?" : "Are they empty?")) {
       throw refused(
           "the subscription stays paused; run the rebuild again, or resume it with --yes if you have emptied nothing");
     }
@@ -149,7 +158,7 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
     }
     if (status.has("webhook")) {
       return Optional.of(
-          "a request that timed out may still be on its way; restart the receiver between the pause and the emptying, for example in --empty-with");
+          "a request that timed out may still be on its way; restart the receiver between the pause and the emptying");
     }
     if (options.isEmptied || client.consumerGroup().isEmpty()) {
       return Optional.of(
@@ -176,6 +185,23 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
     }
   }
 
+  private boolean needsMarking(JsonNode status) {
+    return hasReader(status) && !options.marksOutdated;
+  }
+
+  /** An operator who is asked to empty the tables confirms the marking then. */
+  private void requireMarking(JsonNode status) {
+    if (needsMarking(status)
+        && (options.isEmptied || options.command.isPresent())
+        && !(options.asks()
+            && Question.confirm(
+                output,
+                List.of(MARK_OUTDATED),
+                options.isEmptied ? "Have you marked it?" : "Does --empty-with mark it?"))) {
+      throw refused("add --marks-outdated once you have made sure of this: " + MARK_OUTDATED);
+    }
+  }
+
   private static boolean hasReader(JsonNode status) {
     return status.has("webhook") || status.has("kafka");
   }
@@ -191,7 +217,7 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
     if (!plan.has("waiting")) {
       throw refused("the consumer does not support rebuild; upgrade it to release 0.5 or newer");
     }
-    var lines = describe(status, plan);
+    var lines = describe(plan);
     if (SubscriptionText.isPaused(status)) {
       lines.add(
           "It is paused (%s), and will be resumed.".formatted(status.path("reason").asText()));
@@ -199,6 +225,7 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
     if (options.isEmptied || !options.asks()) {
       requireReaderDone(status, false);
     }
+    requireMarking(status);
     if (options.asks()) {
       if (!Question.confirm(
           output, lines, options.isEmptied ? "Rebuild?" : "Pause it and rebuild?")) {
@@ -222,16 +249,13 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
     return plan.path("not_stored").asLong() - plan.path("erased").asLong();
   }
 
-  private List<String> describe(JsonNode status, JsonNode plan) {
+  private List<String> describe(JsonNode plan) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "A rebuild of subscription %s replays %s."
             .formatted(client.name(), MissText.events(plan.path("events"))));
     lines.add("It keeps the order only within each flow, not between flows.");
     lines.addAll(MissText.limits(plan));
-    if (hasReader(status)) {
-      lines.add(MARK_OUTDATED);
-    }
     return lines;
   }
 

@@ -1,5 +1,6 @@
 package dev.inorder.launcher.subscription;
 
+import static dev.inorder.launcher.terminal.Text.age;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,7 +12,6 @@ import dev.inorder.launcher.terminal.Table;
 import dev.inorder.launcher.terminal.Table.Column;
 import dev.inorder.launcher.terminal.Terminal;
 import dev.inorder.launcher.terminal.Text;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -319,9 +319,5 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
 
   public static boolean isPaused(JsonNode subscription) {
     return subscription.path("state").asText().equals("paused");
-  }
-
-  private static String age(JsonNode time) {
-    return Text.ago(time.asText(), Instant.now());
   }
 }

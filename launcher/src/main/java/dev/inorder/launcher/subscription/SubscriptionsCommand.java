@@ -11,10 +11,10 @@ import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.Server;
 import dev.inorder.launcher.client.SourceOption.Source;
 import dev.inorder.launcher.terminal.CommandFailed;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
+import dev.inorder.launcher.terminal.Details;
 import dev.inorder.launcher.terminal.ExactJson;
+import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Hint;
-import dev.inorder.launcher.terminal.Output.Details;
 import dev.inorder.launcher.terminal.Question;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,7 +75,7 @@ public final class SubscriptionsCommand extends ClientCommand {
     CANCEL("NAME", "--actor --reason --dry-run --source --timeout"),
     REBUILD(
         "NAME",
-        "--actor --reason --dry-run --timeout --consumer-group --reader-done --empty-with --emptied --yes"),
+        "--actor --reason --dry-run --timeout --consumer-group --reader-done --marks-outdated --empty-with --emptied --yes"),
     ACKNOWLEDGE("NAME", "--actor --reason --dry-run --source"),
     DELETE("NAME", "--dry-run");
 
@@ -183,11 +183,9 @@ public final class SubscriptionsCommand extends ClientCommand {
   /** Tells a consumer that predates subscriptions from an unknown name. */
   static CommandFailed explained(CommandFailed failure, Server consumer) {
     return failure.isNotFound() && consumer.find(SUBSCRIPTIONS).isEmpty()
-        ? new CommandFailed(
-            ExitCode.REFUSED,
+        ? failure.asRefusal(
             "the consumer at %s does not support subscriptions; upgrade it to release 0.2 or newer"
-                .formatted(consumer.url()),
-            failure.problem())
+                .formatted(consumer.url()))
         : failure;
   }
 
@@ -311,11 +309,9 @@ public final class SubscriptionsCommand extends ClientCommand {
     response.remove(IDLENESS);
     response.setAll(((ObjectNode) status.deepCopy()).retain(IDLENESS));
     if (!status.path("idle").asBoolean()) {
-      var why = client().whyNotIdle(status);
-      output.warn(why);
+      output.warn(client().whyNotIdle(status));
       if (timeout.isPresent() || consumerGroup.isPresent()) {
-        output.failLater(
-            new CommandFailed(status.has("idle") ? ExitCode.NOT_YET : ExitCode.REFUSED, why));
+        output.failLater(status.has("idle") ? ExitCode.NOT_YET : ExitCode.REFUSED);
       }
     }
   }
@@ -323,8 +319,8 @@ public final class SubscriptionsCommand extends ClientCommand {
   /** The API has no dry run for pause, resume and delete. */
   private void preview(String done) {
     var found = servers.consumer().get(subscription());
-    boolean isPaused = found.path("state").asText().equals("paused");
-    boolean isUnchanged = action == (isPaused ? Action.PAUSE : Action.RESUME);
+    boolean isUnchanged =
+        action == (SubscriptionText.isPaused(found) ? Action.PAUSE : Action.RESUME);
     var response =
         ExactJson.MAPPER
             .createObjectNode()
@@ -406,9 +402,9 @@ public final class SubscriptionsCommand extends ClientCommand {
     }
     output.print(total, () -> MissText.cancelled(result(total), name, total));
     if (isCancelling(total)) {
-      var why = "a worker's open transaction holds a flow with replayed events; cancel again later";
-      output.warn(why);
-      output.failLater(new CommandFailed(ExitCode.NOT_YET, why));
+      output.warn(
+          "a worker's open transaction holds a flow with replayed events; cancel again later");
+      output.failLater(ExitCode.NOT_YET);
     }
   }
 

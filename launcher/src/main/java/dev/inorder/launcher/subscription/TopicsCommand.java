@@ -8,7 +8,7 @@ import dev.inorder.launcher.client.ClientCommand;
 import dev.inorder.launcher.client.ClientCommand.ActorOption;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.terminal.CommandFailed;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
+import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Hint;
 import dev.inorder.launcher.terminal.Table;
 import dev.inorder.launcher.terminal.Table.Column;
@@ -85,11 +85,9 @@ public final class TopicsCommand extends ClientCommand {
       change.ifPresentOrElse(this::accept, this::show);
     } catch (CommandFailed e) {
       throw e.isNotFound() && servers.consumer().find(SUBSCRIPTIONS.item(name)).isPresent()
-          ? new CommandFailed(
-              ExitCode.REFUSED,
+          ? e.asRefusal(
               "the consumer at %s does not remember topics; upgrade it to release 0.5 or newer"
-                  .formatted(servers.consumer().url()),
-              e.problem())
+                  .formatted(servers.consumer().url()))
           : e;
     }
     return ExitCode.DONE.code();

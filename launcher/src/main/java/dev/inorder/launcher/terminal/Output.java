@@ -1,13 +1,8 @@
 package dev.inorder.launcher.terminal;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.kit.text.Printable;
-import dev.inorder.launcher.terminal.CommandFailed.ExitCode;
-import dev.inorder.launcher.terminal.Table.Column;
-import dev.inorder.launcher.terminal.Terminal.Colours;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
@@ -87,8 +82,8 @@ public final class Output {
   }
 
   /** Lets the command go on after a part of it has failed, but not end with exit code 0. */
-  public void failLater(CommandFailed failure) {
-    exitCode = failure.exitCode();
+  public void failLater(ExitCode exitCode) {
+    this.exitCode = exitCode;
   }
 
   public ExitCode exitCode() {
@@ -107,39 +102,5 @@ public final class Output {
 
   private PrintWriter out() {
     return command.commandLine().getOut();
-  }
-
-  /** One thing with all that is known of it, a line for each member. */
-  public static final class Details {
-    private Details() {}
-
-    /** A typed payload or a projection's data follows the other members, as indented JSON. */
-    public static List<String> lines(JsonNode thing, Terminal terminal) {
-      JsonNode members = thing.deepCopy();
-      boolean isTypedEvent = thing.at("/event/kind").asText().contains(".");
-      var name = isTypedEvent ? "payload" : "data";
-      List<String> lines = new ArrayList<>();
-      if (members.at(isTypedEvent ? "/event" : "") instanceof ObjectNode parent
-          && parent.has(name)) {
-        lines.add(name + ":");
-        lines.addAll(ExactJson.indented(parent.remove(name)));
-      }
-      var table = new Table(Column.text("").at("/0"), Column.word("").at("/1"));
-      members.properties().forEach(member -> add(table, member.getKey(), member.getValue()));
-      lines.addAll(0, table.lines(terminal));
-      return lines;
-    }
-
-    private static void add(Table table, String name, JsonNode value) {
-      if (value.isObject()) {
-        value.properties().forEach(each -> add(table, name + "." + each.getKey(), each.getValue()));
-      } else if (value.isArray()) {
-        for (int i = 0; i < value.size(); i++) {
-          add(table, name + "[" + i + "]", value.get(i));
-        }
-      } else {
-        table.add(List.of(ExactJson.MAPPER.createArrayNode().add(name).add(value)));
-      }
-    }
   }
 }

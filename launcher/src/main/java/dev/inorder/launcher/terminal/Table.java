@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.kit.text.Printable;
-import dev.inorder.launcher.terminal.Terminal.Colours;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

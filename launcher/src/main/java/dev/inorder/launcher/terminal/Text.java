@@ -1,5 +1,6 @@
 package dev.inorder.launcher.terminal;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.text.Redaction;
 import java.nio.file.Path;
@@ -71,6 +72,10 @@ public final class Text {
       lines.add(indent + line);
     }
     return lines;
+  }
+
+  public static String age(JsonNode time) {
+    return ago(time.asText(), Instant.now());
   }
 
   /** How long ago a time of the protocol was, as roughly as it matters; empty for no time. */

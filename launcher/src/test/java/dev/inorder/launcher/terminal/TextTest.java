@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.kit.text.Printable;
 import dev.inorder.launcher.terminal.Table.Column;
-import dev.inorder.launcher.terminal.Terminal.Colours;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

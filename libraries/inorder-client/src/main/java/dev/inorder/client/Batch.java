@@ -96,7 +96,10 @@ final class Batch {
     return events;
   }
 
-  /** Whether it took all that its source had ready. A retry is taken alone, whatever else is. */
+  /**
+   * Whether nothing more was ready in the source that it read. A retry is always taken alone, so it
+   * says nothing about that.
+   */
   boolean isPartial() {
     return isPartial;
   }

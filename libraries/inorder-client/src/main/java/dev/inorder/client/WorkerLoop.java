@@ -72,7 +72,8 @@ final class WorkerLoop implements Runnable {
       var batch = new Batch(shared);
       current = batch;
       var outcome = step(batch);
-      // Each signal is for one source, and a take reads only one.
+      // A wake-up is about one source, and a take reads only one. If the only wake-up has been
+      // served, another take would find nothing.
       if (signals == 1 && batch.isPartial() && outcome == Outcome.HANDLED) {
         outcome = Outcome.IDLE;
         wait = 0;

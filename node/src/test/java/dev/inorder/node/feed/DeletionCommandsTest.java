@@ -25,7 +25,10 @@ class DeletionCommandsTest extends Network {
     orders.append("order.noted", "B", 1);
     eventually(() ->
         assertThat(text(orders, "retention 1s"))
-            .contains("Would delete: 1 event", "Held back by reader payments: 3 events"));
+            .contains(
+                "Would delete: 1 event",
+                "Held back by reader payments: 3 events",
+                "It has not applied them."));
 
     assertThat(at(orders, "retention 1s").paste("readers delete").ok())
         .contains("no longer holds back retention");

@@ -94,6 +94,20 @@ class OmittedSourceTest extends Network {
   }
 
   @Test
+  void namingTheOtherSourcesKeepsTheSpellingOfNumbers() throws Exception {
+    var stopped = node(Engine.SQLITE, "billing");
+    var node = node(Engine.SQLITE, "orders").define("order", "");
+    node.start(upstreams("orders: { from: beginning }", stopped.asUpstream(BEGINNING)));
+    node.consumer(
+        "PUT",
+        "/flow-types/dose",
+        "{'type':'dose','events':{'given':{'1':{'properties':{'grams':{'minimum':0.0000001}}}}}}");
+
+    assertThat(node.consumer("GET", "/flow-types", "").text())
+        .contains("\"minimum\":0.0000001", "other_sources");
+  }
+
+  @Test
   void aNodeThatReadsOnlyItselfShowsItsOwnEvents() throws Exception {
     var node = node(Engine.SQLITE, "orders").define("order", "");
     node.start(upstreams("orders: { from: beginning }")).append("order.placed", "A", 1);

@@ -112,6 +112,9 @@ class ReaderCopyTest extends Network {
     orders.inOutbox("UPDATE reader SET seen_at = 0, held_since = 0");
     fetch(orders, "copy9.two.there9.pod", late);
     assertThat(orders.producer("/readers/mail").path("copies")).hasSize(9);
+    // A copy that was last seen while the clock was ahead expires like the others.
+    orders.inOutbox(
+        "UPDATE reader SET seen_at = 4000000000000 WHERE name = (SELECT min(name) FROM reader WHERE name LIKE 'mail~%')");
     eventually(() -> {
       orders.inOutbox("UPDATE reader SET held_since = 0");
       fetch(orders, "copy9.two.there9.pod", late);

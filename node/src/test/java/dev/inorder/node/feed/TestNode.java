@@ -64,7 +64,7 @@ final class TestNode implements AutoCloseable {
     receiver.start();
   }
 
-  record Reply(int status, JsonNode json) {}
+  record Reply(int status, JsonNode json, String text) {}
 
   /** Writes a flow file; an empty rest makes a type that takes any event. */
   TestNode define(String type, String rest) throws IOException {
@@ -237,7 +237,8 @@ final class TestNode implements AutoCloseable {
       var text = response.body();
       return new Reply(
           response.statusCode(),
-          text.startsWith("{") ? MAPPER.readTree(text) : MAPPER.valueToTree(text));
+          text.startsWith("{") ? MAPPER.readTree(text) : MAPPER.valueToTree(text),
+          text);
     } catch (IOException | InterruptedException e) {
       throw new IllegalStateException(e);
     }

@@ -8,14 +8,15 @@ import dev.inorder.flowtypes.BehindFlowJson;
 import dev.inorder.flowtypes.HttpEventBodies;
 import dev.inorder.flowtypes.retention.RetentionRoutes;
 import dev.inorder.kit.http.Timestamp;
-import dev.inorder.producer.model.ConsumerChanges.Stall;
 import dev.inorder.producer.model.Flow;
 import dev.inorder.producer.model.FlowReport;
-import dev.inorder.producer.model.FlowReport.Ledgers;
 import dev.inorder.producer.model.FlowReport.Quarantined;
+import dev.inorder.producer.model.Ledgers;
 import dev.inorder.producer.model.OperatorAction;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.Reader.ReaderProgress;
+import dev.inorder.producer.model.ReaderProgress;
+import dev.inorder.producer.model.Stall;
+import java.util.List;
 
 /** The JSON of the producer's responses (protocol.md, Producer). */
 public final class ProducerJson {
@@ -39,11 +40,7 @@ public final class ProducerJson {
     body.set("ledgers", ledgers(report.ledgers()));
     body.set("delivery", delivery(report));
     body.set("processing", processing(report));
-    report.exceptions().voided().forEach(seq -> body.withArrayProperty("voided_seqs").add(seq));
-    report
-        .exceptions()
-        .acknowledged()
-        .forEach(seq -> body.withArrayProperty("acknowledged_seqs").add(seq));
+    putSeqs(body, report.exceptions().voided(), report.exceptions().acknowledged());
     report.readers().forEach(reader -> body.withArrayProperty("readers").add(reader(reader)));
     var deleted = report.deleted();
     deleted.base().ifPresent(base -> body.set("base", RetentionRoutes.json(base)));
@@ -64,9 +61,13 @@ public final class ProducerJson {
             .put("accepted", reader.accepted())
             .put("applied", reader.applied());
     reader.stalled().ifPresent(flow -> body.set("stalled", BehindFlowJson.shown(flow)));
-    reader.voided().forEach(seq -> body.withArrayProperty("voided_seqs").add(seq));
-    reader.acknowledged().forEach(seq -> body.withArrayProperty("acknowledged_seqs").add(seq));
+    putSeqs(body, reader.voided(), reader.acknowledged());
     return body;
+  }
+
+  private static void putSeqs(ObjectNode body, List<Long> voided, List<Long> acknowledged) {
+    voided.forEach(seq -> body.withArrayProperty("voided_seqs").add(seq));
+    acknowledged.forEach(seq -> body.withArrayProperty("acknowledged_seqs").add(seq));
   }
 
   /** The members that say that an operator voided or acknowledged a step. */
@@ -129,16 +130,11 @@ public final class ProducerJson {
   }
 
   private static ObjectNode delivery(OutboxEntry entry) {
+    var state = entry.isAcknowledged() ? "acknowledged" : entry.accepted() ? "accepted" : "waiting";
     return entry
         .quarantined()
         .map(ProducerJson::quarantined)
-        .orElseGet(() ->
-            object()
-                .put(
-                    "state",
-                    entry.isAcknowledged()
-                        ? "acknowledged"
-                        : entry.accepted() ? "accepted" : "waiting"));
+        .orElseGet(() -> object().put("state", state));
   }
 
   private static ObjectNode delivery(FlowReport report) {

@@ -55,7 +55,7 @@ record AdvanceRequests(FlowTypes types, Schemas schemas) {
    * Reads an advance of one flow.
    *
    * @param beside what the request says beside the body, which may then leave it out
-   * @throws dev.inorder.kit.http.Problem.Refused if the body is not an advance
+   * @throws dev.inorder.kit.http.RequestRejected if the body is not an advance
    */
   Advance read(FlowId flow, HttpAdvanceFields beside, byte[] body) {
     var fields = Fields.of(JsonRequests.parse(HttpEventBodies.check(body, "kind")), FIELDS);

@@ -12,12 +12,11 @@ import dev.inorder.event.Kind;
 import dev.inorder.event.Ledger;
 import dev.inorder.flowtypes.JsonRequests;
 import dev.inorder.kit.http.Problem;
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Response;
 import dev.inorder.producer.api.ProducerJson;
-import dev.inorder.producer.append.HttpAdvanceFields.HttpSeqTag;
 import dev.inorder.producer.model.Advance;
 import dev.inorder.producer.model.AdvanceOutcome;
 import dev.inorder.producer.model.AdvanceOutcome.BacklogFull;
@@ -204,13 +203,13 @@ final class AdvanceResponses {
     /**
      * Reads and parses the request's JSON body.
      *
-     * @throws Refused if the body cannot be read or {@code parse} rejects it
+     * @throws RequestRejected if the body cannot be read or {@code parse} rejects it
      */
     <T> T read(Request request, int limit, Function<byte[], T> parse) {
       byte[] body = json(request, limit);
       try {
         return parse.apply(body);
-      } catch (Refused e) {
+      } catch (RequestRejected e) {
         boolean isEmpty =
             body.length <= MAX_EMPTY_BYTES && EMPTY.matcher(new String(body, UTF_8)).matches();
         throw isEmpty ? withExample(e.problem()) : e;
@@ -221,18 +220,18 @@ final class AdvanceResponses {
     private byte[] json(Request request, int limit) {
       try {
         return request.json(limit);
-      } catch (Refused e) {
+      } catch (RequestRejected e) {
         boolean isNotJson = e.problem().status() == ProblemCode.UNSUPPORTED_MEDIA_TYPE.status();
         throw isNotJson ? withExample(e.problem()) : e;
       }
     }
 
-    private Refused withExample(Problem problem) {
+    private RequestRejected withExample(Problem problem) {
       var members = ProducerJson.object();
       members.set("example", example.get());
       members.setAll(problem.members());
       var detail = problem.detail() + "; see example for a body that starts a new built-in flow";
-      return new Refused(
+      return new RequestRejected(
           new Problem(problem.status(), problem.code(), problem.title(), detail, members));
     }
 

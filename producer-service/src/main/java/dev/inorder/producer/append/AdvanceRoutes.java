@@ -10,8 +10,8 @@ import dev.inorder.flowtypes.HttpQueries;
 import dev.inorder.flowtypes.JsonRequests;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import dev.inorder.producer.api.ProducerJson;
 import dev.inorder.producer.append.AdvanceRequests.ParsedAdvance;
 import dev.inorder.producer.append.AdvanceRequests.Schemas;
@@ -43,7 +43,7 @@ public record AdvanceRoutes(
   private static final Set<String> PARAMETERS =
       Set.of(HttpWait.WAIT, HttpWait.TIMEOUT_MS, HttpWait.READER, HttpAdvanceFields.EVENT_ID);
 
-  /** Says that the steps come back from the consumer, for a producer that was restored. */
+  /** Marks events that a consumer still has, and that a restored producer is to commit again. */
   private static final String RECOVERED = "recovered";
 
   public List<Route> routes() {
@@ -77,7 +77,7 @@ public record AdvanceRoutes(
     return AdvanceResponses.single(advance, outcome, reached);
   }
 
-  /** How far a committed step has come, once that is as far as is waited for or time is over. */
+  /** Waits until a committed event has come far enough or the time is over, and says how far. */
   private Reached await(Event event, FlowWatches.Awaited awaited, Duration longest)
       throws InterruptedException {
     try {
@@ -87,7 +87,7 @@ public record AdvanceRoutes(
           awaited.ledger(),
           ProducerJson.exception(report, event.seq()));
     } catch (RuntimeException e) {
-      // The step is committed, whatever fails from here on.
+      // The event is committed, so an error would make the client think that it failed.
       return new Reached(Ledger.COMMITTED, awaited.ledger(), ProducerJson.object());
     }
   }
@@ -127,7 +127,7 @@ public record AdvanceRoutes(
     return new AdvanceRequests(types, isRecovered ? Schemas.IGNORE : Schemas.ENFORCE);
   }
 
-  /** How many steps are advanced: as any others, or as those that the consumer has already. */
+  /** Chooses between committing new events and recovered ones. */
   private Function<List<Advance>, List<AdvanceOutcome>> advancer(Request request) {
     return switch (request.query().get(RECOVERED)) {
       case null -> advancer::advance;

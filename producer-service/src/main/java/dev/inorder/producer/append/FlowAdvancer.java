@@ -1,6 +1,6 @@
 package dev.inorder.producer.append;
 
-import dev.inorder.producer.epoch.RestoreDetector;
+import dev.inorder.producer.continuity.RestoreDetector;
 import dev.inorder.producer.model.Advance;
 import dev.inorder.producer.model.AdvanceOutcome;
 import dev.inorder.producer.model.AdvanceOutcome.BacklogFull;

@@ -4,11 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.inorder.event.EventId;
 import dev.inorder.event.Fields;
-import dev.inorder.event.Limits;
 import dev.inorder.event.StrictJson;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.http.Request;
-import dev.inorder.kit.http.Response;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +53,7 @@ public record HttpAdvanceFields(
   /**
    * Reads the headers and the query.
    *
-   * @throws dev.inorder.kit.http.Problem.Refused if one of them cannot be understood, or
+   * @throws dev.inorder.kit.http.RequestRejected if one of them cannot be understood, or
    *     contradicts another
    */
   static HttpAdvanceFields of(Request request, InstantSource clock) {
@@ -71,7 +69,7 @@ public record HttpAdvanceFields(
   /**
    * What a request says of each of its many advances: the trace alone.
    *
-   * @throws dev.inorder.kit.http.Problem.Refused if it says more, which cannot be meant for all of
+   * @throws dev.inorder.kit.http.RequestRejected if it says more, which cannot be meant for all of
    *     them
    */
   static HttpAdvanceFields ofMany(Request request) {
@@ -131,24 +129,5 @@ public record HttpAdvanceFields(
       throw Request.invalid(NONE_MATCH, "must be *, which requires a flow with no events");
     }
     return new Said<>(NONE_MATCH, 0L);
-  }
-
-  /** The seq of a flow as an entity tag (RFC 9110): {@code "3"}. */
-  public static final class HttpSeqTag {
-    private static final String FORM = "\"(0|[1-9][0-9]{0,15})\"";
-
-    private HttpSeqTag() {}
-
-    public static Response on(Response answer, long seq) {
-      return answer.with("ETag", "\"" + seq + "\"");
-    }
-
-    /** The seq that a tag names, if a step can follow on it. */
-    static Optional<Long> parse(String tag) {
-      return tag.matches(FORM)
-          ? Optional.of(Long.valueOf(tag.substring(1, tag.length() - 1)))
-              .filter(seq -> seq < Limits.LARGEST_INTEGER)
-          : Optional.empty();
-    }
   }
 }

@@ -13,7 +13,7 @@ import dev.inorder.producer.store.FlowTable;
 import dev.inorder.producer.store.SqlClock;
 import dev.inorder.producer.store.SqlOutboxArchive;
 import dev.inorder.producer.store.SqlRecordedEvent;
-import dev.inorder.storage.Dialect.TextArray;
+import dev.inorder.storage.TextArray;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -138,7 +138,8 @@ final class SqlAdvanceBatch {
   }
 
   /**
-   * What is stored comes first: it may be archived, and another flow may have used the id since.
+   * The ID of an archived event of the built-in flow is free for other flows. The flow's own
+   * archived event comes first, or a retry of it would be taken for a conflict.
    */
   private Optional<SqlRecordedEvent> recorded(Event requested) {
     var stored = isPrefetched ? archived(requested) : SqlRecordedEvent.find(tx, requested);

@@ -1,8 +1,8 @@
 package dev.inorder.producer.feed;
 
+import dev.inorder.kit.service.IdleBackoff;
+import dev.inorder.kit.service.Linger;
 import dev.inorder.kit.service.Loop;
-import dev.inorder.kit.service.Loop.IdleBackoff;
-import dev.inorder.kit.service.Loop.Linger;
 import dev.inorder.kit.service.Signal;
 import java.time.Duration;
 import java.util.Optional;
@@ -65,8 +65,8 @@ public final class FeedHead implements AutoCloseable {
   }
 
   /**
-   * The same, and tells the other replicas. One that is busy with a reader of its own does so less
-   * often, because it is probably the only one.
+   * The same, and tells the other replicas. A replica that is serving a busy reader does so less
+   * often, because the others probably have no reader to wake.
    */
   public void announce() {
     committed();
@@ -99,7 +99,10 @@ public final class FeedHead implements AutoCloseable {
     return seen;
   }
 
-  /** What {@link #await} needs for a fetch that goes on from what is read next. */
+  /**
+   * Take this before reading a page, so that {@link #await} in the reader's next fetch notices
+   * whatever is committed after it.
+   */
   long seen() {
     return grown.last();
   }
@@ -142,20 +145,5 @@ public final class FeedHead implements AutoCloseable {
       grown.raise();
     }
     return polling.interval().minus(Linger.after(growth));
-  }
-
-  /** Gives committed events their numbers in the feed, where positions cannot serve as those. */
-  public interface Numbering {
-    /** Numbers everything that is committed, and returns the last number. */
-    long catchUp();
-
-    /** The same without first looking, which is cheaper if there are new events. */
-    long numberNew();
-
-    /** Tells the other replicas that events were committed. */
-    void announce();
-
-    /** Runs the listener when another replica or an application announces events. */
-    void listen(Runnable listener);
   }
 }

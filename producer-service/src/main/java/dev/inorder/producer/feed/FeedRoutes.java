@@ -4,18 +4,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.kit.http.Problem;
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.api.ProducerJson;
-import dev.inorder.producer.feed.Fetch.FetchOutcome;
-import dev.inorder.producer.feed.Fetch.Page;
-import dev.inorder.producer.model.Epoch;
-import dev.inorder.producer.model.Reader.TypeFilter;
+import dev.inorder.producer.continuity.FetchVerdict;
+import dev.inorder.producer.model.TypeFilter;
+import java.time.Duration;
 import java.util.List;
 
 /** The route by which readers fetch. */
@@ -30,8 +29,9 @@ public record FeedRoutes(FetchHandler fetchHandler) {
   /** For the consumer of the same process, which needs no token. */
   public Response fetchLocally(String name, byte[] body) throws InterruptedException {
     try {
-      return respond(FetchRequests.read(name, "127.0.0.1", TypeFilter.parse(""), body));
-    } catch (Refused e) {
+      var fetch = FetchRequests.read(name, "127.0.0.1", TypeFilter.parse(""), body);
+      return respond(fetch, fetch.longestWait());
+    } catch (RequestRejected e) {
       return e.problem().answer();
     }
   }
@@ -42,18 +42,18 @@ public record FeedRoutes(FetchHandler fetchHandler) {
         request
             .feedTypes(name)
             .orElseThrow(() ->
-                new Refused(
+                new RequestRejected(
                     ProblemCode.FORBIDDEN.problem(
                         "the token belongs to another reader than %s; this one needs a token feed:%<s:TOKEN"
                             .formatted(name))));
     var fetch =
         FetchRequests.read(
             name, request.address(), TypeFilter.of(allowed), request.json(REQUEST_BYTES));
-    return respond(fetch.waiting(request.beginWait(fetch.longestWait(), Role.FEED, fetch.bytes())));
+    return respond(fetch, request.beginWait(fetch.longestWait(), Role.FEED, fetch.bytes()));
   }
 
-  private Response respond(Fetch request) throws InterruptedException {
-    return switch (fetchHandler.fetch(request)) {
+  private Response respond(Fetch request, Duration longestWait) throws InterruptedException {
+    return switch (fetchHandler.fetch(request, longestWait)) {
       case FetchOutcome.AnotherProducer(var expected, var actual) ->
           conflict(
               "another_producer",
@@ -66,7 +66,7 @@ public record FeedRoutes(FetchHandler fetchHandler) {
               "Another source",
               "this producer's database is %s, but the reader has read from %s"
                   .formatted(fetchHandler.producer().source(), expected));
-      case FetchOutcome.AnotherConsumer(var known) ->
+      case FetchOutcome.Rejected(FetchVerdict.AnotherConsumer(var known)) ->
           conflict(
               "another_consumer",
               "Another consumer",
@@ -80,35 +80,32 @@ public record FeedRoutes(FetchHandler fetchHandler) {
               "Too many readers",
               "this producer has %d readers, which is the limit; delete one that is no longer needed"
                   .formatted(FeedLimits.READERS));
-      case FetchOutcome.TooManyCopies ignored ->
+      case FetchOutcome.Rejected(FetchVerdict.TooManyCopies(int limit)) ->
           conflict(
               "too_many_readers",
               "Too many readers",
               "%d copies of this reader's database have fetched, which is the limit; ./inorder readers %s at the producer lists those to delete"
-                  .formatted(SqlReaderCopies.LIMIT, request.caller().name()));
-      case FetchOutcome.Restored ignored ->
+                  .formatted(limit, request.caller().name()));
+      case FetchOutcome.Rejected(FetchVerdict.Restored ignored) ->
           new Problem(
                   503,
                   "restored",
                   "The producer was restored",
                   "the producer was restored to an older state and serves no reader until you run ./inorder resume there")
               .answer();
-      case FetchOutcome.Served(
-              var page,
-              boolean isRewound,
-              var bookmark,
-              var receipt,
-              boolean coversStoredTypes) -> {
-        var body = json(page).put("rewound", isRewound);
-        if (coversStoredTypes) {
+      case FetchOutcome.Served served -> {
+        var body = json(served.page()).put("rewound", served.isReread());
+        if (served.coversStoredTypes()) {
           body.put("covers_stored_types", true);
         }
-        bookmark.ifPresent(text -> body.put("bookmark", text));
-        receipt.ifPresent(each ->
-            body.putObject("part")
-                .put("receipt", each.text())
-                .put("current", each.isCurrent())
-                .put("restart", each.needsNewRound()));
+        served.row().bookmark().ifPresent(text -> body.put("bookmark", text));
+        served
+            .receipt()
+            .ifPresent(each ->
+                body.putObject("part")
+                    .put("receipt", each.text())
+                    .put("current", each.isCurrent())
+                    .put("restart", each.needsNewRound()));
         yield Response.json(200, body);
       }
     };
@@ -118,7 +115,7 @@ public record FeedRoutes(FetchHandler fetchHandler) {
     return new Problem(409, code, title, detail).answer();
   }
 
-  private ObjectNode json(Page page) {
+  private ObjectNode json(FeedPage page) {
     var body = ProducerJson.object().put("source", fetchHandler.producer().source().value());
     body.put("cursor", page.cursor()).put("lag", page.lag()).put("forgotten", page.hasForgotten());
     var definitions = body.putArray("definitions");
@@ -138,14 +135,14 @@ public record FeedRoutes(FetchHandler fetchHandler) {
     return body;
   }
 
-  private static ObjectNode json(Page.Entry entry, Page page) {
+  private static ObjectNode json(FeedPage.Entry entry, FeedPage page) {
     var event = ProducerJson.object().put("flow_id", entry.flow().value()).put("seq", entry.seq());
     entry.body().ifPresentOrElse(body -> event.put("body", body), () -> event.put("damaged", true));
     entry.history().ifPresent(history -> event.put("history", history));
     entry.committedAt().ifPresent(at -> event.put("committed_at", Timestamp.of(at)));
     entry
         .committedAt()
-        .flatMap(at -> Epoch.conflictsBefore(page.epochs(), at))
+        .flatMap(page.conflictTimes())
         .ifPresent(at -> event.put("conflicts_before", Timestamp.of(at)));
     entry.trace().ifPresent(trace -> event.put(TraceParent.NAME, trace.value()));
     return event;

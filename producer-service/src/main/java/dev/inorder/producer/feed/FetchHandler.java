@@ -2,23 +2,19 @@ package dev.inorder.producer.feed;
 
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.service.OldPeer;
-import dev.inorder.producer.epoch.RestoreDetector;
-import dev.inorder.producer.feed.Fetch.FetchOutcome;
+import dev.inorder.producer.continuity.FetchGate;
+import dev.inorder.producer.continuity.FetchVerdict;
+import dev.inorder.producer.continuity.ReaderPosition;
 import dev.inorder.producer.model.Reader;
-import dev.inorder.producer.model.ReaderReport.ReportReceipt;
+import dev.inorder.producer.model.ReportReceipt;
 import dev.inorder.producer.watch.FlowWatches;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
- * Serves a reader's fetch: records its progress, finds its position in the feed, and returns the
+ * Serves a reader's fetch: finds its position in the feed, records its progress, and returns the
  * next page of events or waits for one.
- *
- * @param clock the same at all replicas
- * @param rewinds told of each reader that is sent back because its cursor is not of this feed
  */
 public record FetchHandler(
     Producer producer,
@@ -26,20 +22,24 @@ public record FetchHandler(
     FeedHead head,
     ReaderPositionCache positionCache,
     ReaderStore readers,
-    RestoreDetector recovery,
-    FlowWatches watches,
-    InstantSource clock,
-    Consumer<String> rewinds,
-    Consumer<OldPeer> oldPeers) {
-  /**
-   * Progress is written no more often unless somebody waits for it, so it costs no row per event.
-   */
+    FetchGate gate,
+    FlowWatches watches) {
+  /** Progress is written no more often unless it is urgent, so it costs no write per event. */
   private static final Duration REPORT_INTERVAL = Duration.ofSeconds(1);
 
   /** This producer, as its readers know it. */
-  public record Producer(Optional<String> name, SourceId source, boolean hasRelay) {}
+  public record Producer(Optional<String> name, SourceId source) {}
 
-  FetchOutcome fetch(Fetch request) throws InterruptedException {
+  /**
+   * A fetch, with what has been looked up for it.
+   *
+   * @param seen how often the feed had grown before the lookup, so that waiting misses no later
+   *     commit
+   */
+  private record Lookup(
+      Fetch request, FeedStore.Located located, long seen, Duration longestWait) {}
+
+  FetchOutcome fetch(Fetch request, Duration longestWait) throws InterruptedException {
     var caller = request.caller();
     if (caller.producer().isPresent()
         && producer.name.isPresent()
@@ -49,66 +49,35 @@ public record FetchHandler(
     if (caller.source().filter(source -> !source.equals(producer.source)).isPresent()) {
       return new FetchOutcome.AnotherSource(caller.source().get());
     }
-    long seen = head.begin();
-    if (request.cursor().isEmpty()) {
-      head.catchUp();
-    }
-    var cached = positionCache.take(request);
-    var place =
-        cached
-            .map(ReaderPositionCache.CachedReaderPosition::place)
-            .orElseGet(() -> feed.locate(request));
-    var reader = place.reader().or(() -> readers.create(newReader(request, place), place.anchor()));
-    if (reader.isEmpty()) {
+    var lookup = lookUp(request, longestWait);
+    var position = lookup.located.position();
+    var row =
+        position.row().or(() -> readers.create(newReader(request, position), position.anchor()));
+    if (row.isEmpty()) {
       return new FetchOutcome.TooManyReaders();
     }
-    if (!reader.get().consumer().equals(caller.consumer())) {
-      return new FetchOutcome.AnotherConsumer(reader.get());
-    }
-    if (!isAdmitted(caller, reader.get())) {
-      reader = readers.admit(caller, place, clock.instant());
-      if (reader.isEmpty()) {
-        return new FetchOutcome.TooManyCopies();
-      }
-    }
-    if (place.status() == FeedStore.Status.LOST) {
-      recovery.lost(place.cursor().orElseThrow().epoch(), "reader " + caller.name());
-    }
-    return isRestored(request, place, reader.get())
-        ? new FetchOutcome.Restored()
-        : serve(
-            request,
-            place,
-            reader.get(),
-            cached.map(ReaderPositionCache.CachedReaderPosition::seen).orElse(seen));
+    return switch (gate.check(caller, position, row.get())) {
+      case FetchVerdict.Rejection why -> new FetchOutcome.Rejected(why);
+      case FetchVerdict.Admitted admitted -> serve(lookup, admitted);
+    };
   }
 
-  /**
-   * After pg_upgrade, the readers stand in for the relay's consumer in saying that nothing was
-   * lost.
-   */
-  public void confirmUpgrade() {
-    var epoch = recovery.epoch();
-    if (!producer.hasRelay
-        && epoch.awaitsConfirmation()
-        && readers.all().stream()
-            .allMatch(each -> each.isAhead(epoch).equals(Optional.of(false)))) {
-      recovery.compare(Optional.empty());
+  private Lookup lookUp(Fetch request, Duration longestWait) {
+    long seen = head.begin();
+    if (request.cursor().isEmpty()) {
+      // A reader that starts from now must not get what is committed but not yet numbered.
+      head.catchUp();
     }
+    return positionCache
+        .take(request)
+        .filter(ignored -> longestWait.isPositive())
+        .map(cached -> new Lookup(request, cached.located(), cached.seen(), longestWait))
+        .orElseGet(() -> new Lookup(request, feed.locate(request), seen, longestWait));
   }
 
-  /**
-   * Only a process's first fetch, which has no bookmark, updates its host. A proxy may change the
-   * address with each one.
-   */
-  private static boolean isAdmitted(Fetch.Caller caller, Reader reader) {
-    return caller.instance().stream()
-        .allMatch(caller.bookmark().isPresent() ? reader::isAt : reader::hasAdmitted);
-  }
-
-  private Reader newReader(Fetch request, FeedStore.ReaderPosition place) {
-    var now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-    long start = request.isFromNow() ? place.start() : 0;
+  private Reader newReader(Fetch request, ReaderPosition position) {
+    var now = gate.clock().instant().truncatedTo(ChronoUnit.MILLIS);
+    long start = request.isFromNow() ? position.start() : 0;
     var caller = request.caller();
     return new Reader(
         caller.name(),
@@ -117,137 +86,83 @@ public record FetchHandler(
         caller.url(),
         new Reader.Start(start, now),
         new Reader.Progress(start, start, 0, now),
-        Optional.empty(),
         request.filter(),
-        /* isNarrowed= */ false,
-        Optional.empty());
+        /* isNarrowed= */ false);
   }
 
-  /** A restored producer serves nobody, and notes who has events that it lost. */
-  private boolean isRestored(Fetch request, FeedStore.ReaderPosition place, Reader reader) {
-    recovery
-        .epoch()
-        .restored()
-        .filter(ignored -> place.isAhead() || !request.caller().mayPredateRestore())
-        .ifPresent(restored -> {
-          readers.compared(
-              reader.name(),
-              request.caller().url(),
-              new Reader.Comparison(restored.since(), place.isAhead()),
-              clock.instant());
-          confirmUpgrade();
-        });
-    return recovery.isRestored();
-  }
-
-  private FetchOutcome serve(
-      Fetch request, FeedStore.ReaderPosition place, Reader reader, long seen)
+  private FetchOutcome serve(Lookup lookup, FetchVerdict.Admitted admitted)
       throws InterruptedException {
-    var pastTypes = place.pastTypes(reader, request);
-    checkRelease(request, pastTypes);
-    var stored = request.storedTypes();
-    boolean lacksErasures = !stored.stream().allMatch(pastTypes::matches);
-    boolean coversStored = !stored.isEmpty() && !lacksErasures;
-    // The reader repeats its stored types until all are covered, so it is sent back only then.
-    boolean isWidened =
-        place
-            .cursor()
-            .filter(cursor ->
-                !cursor.filter().covers(request.filter())
-                    || (coversStored && !stored.stream().allMatch(cursor.filter()::matches)))
-            .isPresent();
-    long after = isWidened ? reader.start().number() : continuation(place, reader);
-    if (place.isAhead()) {
-      rewinds.accept(reader.name());
+    var request = lookup.request;
+    var position = lookup.located.position();
+    var row = admitted.row();
+    var pastTypes = request.pastTypes(row.reader(), position.filter());
+    // A reader of release 0.3 keeps the payloads of its dropped types although they are erased.
+    if (request.caller().instance().isEmpty() && !request.filter().covers(pastTypes)) {
+      gate.oldPeers()
+          .accept(new OldPeer("reader " + request.caller().name(), OldPeer.Feature.DROPPED_TYPES));
     }
-
-    var bookmark = reader.copy().map(Reader.Copy::bookmark);
+    boolean isWidened =
+        position.filter().filter(read -> request.isWiderThan(read, pastTypes)).isPresent();
     var contact =
         new Reader.Contact(
-            request.caller().name(),
-            request.filter(),
-            request.caller().url(),
-            after,
-            place.status() == FeedStore.Status.HELD && !isWidened,
-            place.anchor(),
-            request.report(),
-            clock.instant(),
-            request.caller().instance(),
-            request.caller().bookmark(),
+            isWidened ? row.reader().start().number() : admitted.after(),
+            admitted.isContinued() && !isWidened,
+            position.anchor(),
             pastTypes,
-            request.requestsAllTypes(),
-            lacksErasures);
-    var delay = delay(reader, contact);
+            gate.clock().instant());
+    var delay = delay(row.reader(), request, contact);
     long recordAt = System.nanoTime() + delay.toNanos();
-    var receipt = delay.isPositive() ? Optional.<ReportReceipt>empty() : record(contact);
-    if (place.idle().isPresent()
-        && !isWidened
-        && !await(seen, request.longestWait(), delay, contact)) {
-      return new FetchOutcome.Served(place.idle().get(), false, bookmark, receipt, coversStored);
+    var receipt = delay.isPositive() ? Optional.<ReportReceipt>empty() : record(request, contact);
+    boolean coversStored = request.coversStoredTypes(pastTypes);
+    var idle = lookup.located.idle();
+    if (idle.isPresent() && !isWidened && !await(lookup, delay, contact)) {
+      return new FetchOutcome.Served(idle.get(), false, row, receipt, coversStored);
     }
     long seenBeforeRead = head.seen();
-    var read = feed.read(request, place, reader, after);
-    // After a record, the next fetch must read the reader's row again.
+    var read = feed.read(request, position, row, contact);
+    // Once its progress is due, this fetch may have written the reader's row. The next fetch must
+    // then read that row again, instead of finding the old one in the cache.
     if (System.nanoTime() - recordAt < 0) {
       positionCache.remember(request, read, seenBeforeRead);
     }
     return new FetchOutcome.Served(
-        read.page(), place.isAhead() || isWidened, bookmark, receipt, coversStored);
+        read.page(), admitted.isSentBack() || isWidened, row, receipt, coversStored);
   }
 
-  /** A reader of release 0.3 sends no instance. */
-  private void checkRelease(Fetch request, Reader.TypeFilter pastTypes) {
-    if (request.caller().instance().isPresent()) {
-      return;
+  /** Returns whether events have come. It records the delayed progress when that is due. */
+  private boolean await(Lookup lookup, Duration delay, Reader.Contact contact)
+      throws InterruptedException {
+    if (!delay.isPositive() || delay.compareTo(lookup.longestWait) > 0) {
+      return head.await(lookup.seen, lookup.longestWait);
     }
-    var reader = "reader " + request.caller().name();
-    if (!request.filter().covers(pastTypes)) {
-      oldPeers.accept(new OldPeer(reader, OldPeer.Feature.DROPPED_TYPES));
+    if (head.await(lookup.seen, delay)) {
+      return true;
     }
-    if (recovery.epoch().followsResume()) {
-      oldPeers.accept(new OldPeer(reader, OldPeer.Feature.REUSED_SEQS));
-    }
+    record(lookup.request, contact);
+    return head.await(lookup.seen, lookup.longestWait.minus(delay));
   }
 
   /**
-   * A cursor that is not held goes back to what is known to be shared, but not behind the start.
+   * How long recording a fetch can wait. It cannot if retention might delete what the reader needs
+   * again, if the reader will not repeat its report, or if a client waits for that progress.
    */
-  private static long continuation(FeedStore.ReaderPosition place, Reader reader) {
-    return place.status() == FeedStore.Status.HELD
-        ? place.shared()
-        : Math.max(reader.start().number(), Math.min(place.shared(), reader.progress().fetched()));
-  }
-
-  /** Waits for events, and records a contact that was put off when its time has come. */
-  private boolean await(long seen, Duration longest, Duration delay, Reader.Contact contact)
-      throws InterruptedException {
-    if (!delay.isPositive() || delay.compareTo(longest) > 0) {
-      return head.await(seen, longest);
-    }
-    if (head.await(seen, delay)) {
-      return true;
-    }
-    record(contact);
-    return head.await(seen, longest.minus(delay));
-  }
-
-  /** How long the record of a contact can wait. What takes progress back or is said once cannot. */
-  private Duration delay(Reader reader, Reader.Contact contact) {
+  private Duration delay(Reader reader, Fetch request, Reader.Contact contact) {
     var progress = reader.progress();
+    var report = request.report();
     boolean isUrgent =
         contact.fetched() < progress.fetched()
-            || !contact.filter().equals(reader.filter())
+            || !request.filter().equals(reader.filter())
             || !contact.pastTypes().equals(reader.pastTypes())
-            || !contact.report().decisions().isEmpty()
-            || contact.report().part().isPresent()
-            || contact.report().stalledFlows() != progress.stalledFlows()
+            || !report.decisions().isEmpty()
+            || report.part().isPresent()
+            || report.stalledFlows() != progress.stalledFlows()
             || (watches.flows() > 0 && contact.fetched() != progress.proven());
     var left = REPORT_INTERVAL.minus(Duration.between(progress.seenAt(), contact.at()));
     return isUrgent || left.compareTo(REPORT_INTERVAL) > 0 ? Duration.ZERO : left;
   }
 
-  private Optional<ReportReceipt> record(Reader.Contact contact) {
-    var recorded = readers.record(contact);
+  private Optional<ReportReceipt> record(Fetch request, Reader.Contact contact) {
+    var recorded = readers.record(request, contact);
     if (recorded.hasChanged()) {
       watches.allChanged();
     }

@@ -11,15 +11,14 @@ import dev.inorder.event.SourceId;
 import dev.inorder.flowtypes.BehindFlowJson;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.flowtypes.JsonRequests;
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.service.ServiceName;
-import dev.inorder.producer.model.FeedCursor;
-import dev.inorder.producer.model.Reader;
-import dev.inorder.producer.model.Reader.TypeFilter;
-import dev.inorder.producer.model.ReaderInstance;
+import dev.inorder.producer.continuity.FetchCaller;
+import dev.inorder.producer.continuity.ReaderInstance;
 import dev.inorder.producer.model.ReaderReport;
-import dev.inorder.producer.model.ReaderReport.ReportReceipt;
+import dev.inorder.producer.model.ReportReceipt;
+import dev.inorder.producer.model.TypeFilter;
 import dev.inorder.types.FlowType;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,7 +48,7 @@ final class FetchRequests {
    *
    * @param host the address that it came from
    * @param allowed the types that its token permits
-   * @throws Refused if it has a fault, or requests another type
+   * @throws RequestRejected if it has a fault, or requests another type
    */
   static Fetch read(String name, String host, TypeFilter allowed, byte[] body) {
     return new FetchRequests(Fields.ofAnswer(JsonRequests.parse(body))).fetch(name, host, allowed);
@@ -66,7 +65,7 @@ final class FetchRequests {
             fields,
             "cursor",
             "must be a cursor of this feed",
-            text -> text.length() <= FeedCursor.LONGEST);
+            text -> text.length() <= FeedLimits.CURSOR_CHARACTERS);
     var request =
         new Fetch(
             caller,
@@ -82,12 +81,13 @@ final class FetchRequests {
             filter.types().isEmpty(),
             allowed,
             texts("stored_types", FlowType.NAME_RULE, FlowType::isName));
-    if (request.filter().toString().length() > FeedCursor.LONGEST / 2) {
-      fields.fault("types", "must have at most " + FeedCursor.LONGEST / 2 + " characters in all");
+    if (request.filter().toString().length() > FeedLimits.CURSOR_CHARACTERS / 2) {
+      fields.fault(
+          "types", "must have at most " + FeedLimits.CURSOR_CHARACTERS / 2 + " characters in all");
     }
     JsonRequests.requireNone(fields.faults());
     if (!allowed.covers(request.filter())) {
-      throw new Refused(
+      throw new RequestRejected(
           ProblemCode.FORBIDDEN.problem(
               "reader %s requests the types %s, but its token permits only %s"
                   .formatted(name, filter, allowed)));
@@ -96,8 +96,8 @@ final class FetchRequests {
   }
 
   /**
-   * Adds the other replicas' types as far as the token permits them, because those replicas may
-   * have another token.
+   * The reader's replicas share one cursor, so each fetches the types of all. Those that its token
+   * does not permit are left out, because the others may have another token.
    */
   private TypeFilter withReplicaTypes(TypeFilter own, TypeFilter allowed) {
     var others =
@@ -111,7 +111,7 @@ final class FetchRequests {
             Stream.concat(own.types().stream(), others.stream().filter(allowed::matches)).toList());
   }
 
-  private Fetch.Caller caller(String name, String host) {
+  private FetchCaller caller(String name, String host) {
     var consumer =
         JsonRequests.text(
             fields,
@@ -120,7 +120,7 @@ final class FetchRequests {
             text -> text.matches("[A-Za-z0-9._-]{1,64}"));
     var scheme = JsonRequests.isSet(fields, "tls") ? "https" : "http";
     var address = host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
-    return new Fetch.Caller(
+    return new FetchCaller(
         name,
         consumer.orElse(""),
         whole("port", 1, LARGEST_PORT).map(port -> scheme + "://" + address + ":" + port),
@@ -134,7 +134,8 @@ final class FetchRequests {
                 .spelled("instance", "must be four hashes separated by dots", ReaderInstance::parse)
                 .map(instance -> instance.from(host))
             : Optional.empty(),
-        JsonRequests.optionalText(fields, "bookmark", Reader.BOOKMARK_RULE, Reader.IS_BOOKMARK),
+        JsonRequests.optionalText(
+            fields, "bookmark", FetchCaller.BOOKMARK_RULE, FetchCaller.IS_BOOKMARK),
         fields.has("knows_restored") && !fields.flag("knows_restored").orElse(true));
   }
 
@@ -157,7 +158,7 @@ final class FetchRequests {
     return flows;
   }
 
-  /** A request without {@code complete} proves nothing. */
+  /** Without {@code complete}, a report does not say that all other flows are applied. */
   private ReaderReport report() {
     return new ReaderReport(
         JsonRequests.objects(fields, "behind", FeedLimits.REPORTED_FLOWS, BehindFlowJson::read),
@@ -167,11 +168,14 @@ final class FetchRequests {
         fields.has("part") ? fields.value("part").map(this::part) : Optional.empty());
   }
 
-  /** A receipt that cannot be read counts as none, so that the reader begins a new round. */
-  private ReaderReport.Part part(Json value) {
+  /**
+   * Reads one part of a large report. An unreadable receipt counts as none, which makes the reader
+   * start again with the first part.
+   */
+  private ReaderReport.ReportRange part(Json value) {
     var each = Fields.ofAnswer(value);
     var part =
-        new ReaderReport.Part(
+        new ReaderReport.ReportRange(
             each.has("after") ? each.flowId("after") : Optional.empty(),
             each.has("through") ? each.flowId("through") : Optional.empty(),
             JsonRequests.optionalText(each, "receipt", "must be a receipt", ignored -> true)

@@ -1,6 +1,6 @@
 package dev.inorder.producer.feed;
 
-import dev.inorder.producer.model.Reader.TypeFilter;
+import dev.inorder.producer.model.TypeFilter;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -8,8 +8,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Caches each reader's position after its last page, so that a fetch that follows at once needs no
- * transaction to find it. Reading and recording still check the position's anchor.
+ * Caches where each reader stands after its last page, so that a fetch that follows at once needs
+ * no transaction to find that out. The fetch's other transactions still check that the feed has the
+ * reader's latest event.
  */
 public final class ReaderPositionCache {
   private static final Duration TRUSTED = Duration.ofMillis(100);
@@ -19,13 +20,13 @@ public final class ReaderPositionCache {
   /**
    * A served fetch.
    *
-   * @param seen from {@link FeedHead#seen}, before the page was read
+   * @param seen how often the feed had grown before the page was read
    */
   record CachedReaderPosition(
       TypeFilter filter,
       Set<String> definitions,
       String cursor,
-      FeedStore.ReaderPosition place,
+      FeedStore.Located located,
       long seen,
       long at) {
     private boolean isFresh() {
@@ -36,8 +37,7 @@ public final class ReaderPositionCache {
       return next.cursor().equals(cursor)
           && next.filter().equals(filter)
           && next.definitions().equals(definitions)
-          && next.flows().isEmpty()
-          && next.longestWait().isPositive();
+          && next.flows().isEmpty();
     }
   }
 

@@ -5,17 +5,17 @@ import dev.inorder.flowtypes.BehindFlowJson;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.flowtypes.HttpInterventions;
 import dev.inorder.kit.http.Entrance;
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import dev.inorder.kit.http.Timestamp;
 import dev.inorder.kit.operations.Gauges;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.producer.api.ProducerJson;
-import dev.inorder.producer.epoch.RestoreDetector;
+import dev.inorder.producer.continuity.RestoreDetector;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -25,11 +25,12 @@ import java.util.Optional;
 /**
  * Lists, shows and deletes readers.
  *
+ * @param producer the members that the list begins with
  * @param deleted run after a reader is gone
  */
 public record ReaderRoutes(
     ReaderStore readers,
-    FetchHandler.Producer producer,
+    ObjectNode producer,
     Entrance entrance,
     RestoreDetector recovery,
     InstantSource clock,
@@ -51,12 +52,8 @@ public record ReaderRoutes(
   }
 
   private Response list() {
-    var body = ProducerJson.object();
-    producer.name().ifPresent(name -> body.put("name", name));
-    var items =
-        body.put("source", producer.source().value())
-            .put("relay", producer.hasRelay())
-            .putArray("items");
+    var body = producer.deepCopy();
+    var items = body.putArray("items");
     readers.list(Optional.empty(), FLOWS_IN_LIST).forEach(status -> items.add(json(status)));
     var permitted = entrance.feedTypes();
     var tokens = body.put("requires_token", permitted.isPresent()).putArray("feed_tokens");
@@ -87,8 +84,8 @@ public record ReaderRoutes(
     return Response.json(200, ProducerJson.object().put("result", "deleted").put("name", name));
   }
 
-  private static Refused notFound(String name) {
-    return new Refused(
+  private static RequestRejected notFound(String name) {
+    return new RequestRejected(
         ProblemCode.NOT_FOUND.problem("there is no reader " + name + "; GET /readers lists them"));
   }
 
@@ -101,16 +98,16 @@ public record ReaderRoutes(
     body.put("lag", status.lag()).put("oldest_unread_seconds", secondsSince(status.oldestUnread()));
     body.put("last_contact", Timestamp.of(seenAt))
         .put("silent_seconds", secondsSince(Optional.of(seenAt)));
-    reader.isAhead(recovery.epoch()).ifPresent(isAhead -> body.put("ahead", isAhead));
+    status.row().isAhead(recovery.epoch()).ifPresent(isAhead -> body.put("ahead", isAhead));
     if (reader.isNarrowed()) {
       body.put("narrowed_by_token", true);
     }
     for (var copy : status.copies()) {
       var item = body.withArrayProperty("copies").addObject().put("name", copy.name());
-      copy.url().ifPresent(url -> item.put("url", url));
+      copy.reader().url().ifPresent(url -> item.put("url", url));
       copy.isAhead(recovery.epoch()).ifPresent(isAhead -> item.put("ahead", isAhead));
-      item.put("last_contact", Timestamp.of(copy.progress().seenAt()))
-          .put("concurrent", copy.overlaps(reader));
+      item.put("last_contact", Timestamp.of(copy.seenAt()))
+          .put("concurrent", copy.overlaps(status.row()));
     }
     var stalled = body.put("stalled_flows", reader.progress().stalledFlows()).putArray("stalled");
     status.stalled().forEach(flow -> stalled.add(BehindFlowJson.shown(flow)));

@@ -4,10 +4,12 @@ import dev.inorder.event.Signature;
 import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.flowtypes.retention.DeletionTable;
-import dev.inorder.producer.model.FeedCursor.FeedPoint;
+import dev.inorder.producer.continuity.ReaderCopyStore;
+import dev.inorder.producer.continuity.ReaderRow;
+import dev.inorder.producer.model.FeedPoint;
 import dev.inorder.producer.model.Reader;
 import dev.inorder.producer.model.Reader.Contact;
-import dev.inorder.producer.model.ReaderReport.ReportReceipt;
+import dev.inorder.producer.model.ReportReceipt;
 import dev.inorder.producer.store.FeedRunTable;
 import dev.inorder.producer.store.ReaderFlowTable;
 import dev.inorder.producer.store.ReaderTable;
@@ -37,7 +39,7 @@ public record ReaderStore(Database database, FeedHead head) {
 
   private static List<Status> list(Snapshot view, Optional<String> name, int flowLimit) {
     long head = FeedRunTable.head(view);
-    var all = ReaderTable.allWithCopies(view);
+    var all = ReaderCopyStore.all(view);
     return all.stream()
         .filter(reader ->
             !reader.name().contains("~") && name.orElse(reader.name()).equals(reader.name()))
@@ -46,62 +48,50 @@ public record ReaderStore(Database database, FeedHead head) {
   }
 
   /** Returns the reader of that name, which may be an earlier one; empty if there are too many. */
-  public Optional<Reader> create(Reader reader, FeedPoint anchor) {
+  Optional<ReaderRow> create(Reader reader, FeedPoint anchor) {
     return database.write(tx -> {
       FeedRunTable.require(tx, anchor);
-      var known = ReaderTable.find(tx, reader.name());
+      var known = ReaderCopyStore.find(tx, reader.name());
       if (known.isPresent() || ReaderTable.all(tx).size() >= FeedLimits.READERS) {
         return known;
       }
       ReaderTable.add(tx, reader);
       DeletionTable.exclude(tx);
-      // The audit chain also keeps two new readers from taking the last place.
+      // Audit entries are written one at a time, so two new readers cannot both take the last
+      // place.
       AuditTable.add(
           tx,
           reader.progress().seenAt(),
           new AuditTable.Entry("add_reader", "reader " + reader.name(), "", ""));
-      return Optional.of(reader);
+      return ReaderCopyStore.find(tx, reader.name());
     });
   }
 
-  /** Returns the row for one copy of a reader's database; empty if there are too many. */
-  Optional<Reader> admit(Fetch.Caller caller, FeedStore.ReaderPosition place, Instant now) {
+  Recorded record(Fetch request, Contact contact) {
     return database.write(tx ->
-        new SqlReaderCopies(tx, caller.name(), now)
-            .admit(caller.instance().orElseThrow(), caller.url(), place));
-  }
-
-  public Recorded record(Contact contact) {
-    return database.write(tx ->
-        new SqlReaderCopies(tx, contact.name(), contact.at())
-            .find(contact.instance())
-            .map(reader -> new SqlReports(tx, reader, contact).record())
+        ReaderCopyStore.rowOf(tx, request.caller(), contact.at())
+            .map(reader ->
+                new SqlReports(tx, reader, request, contact)
+                    .record(updated -> ReaderCopyStore.move(tx, updated, request.caller())))
             .orElse(new Recorded(false, Optional.empty())));
-  }
-
-  /**
-   * Records a fetch while the producer is restored. The reader's progress stays as it was restored.
-   */
-  public void compared(
-      String name, Optional<String> url, Reader.Comparison comparison, Instant now) {
-    database.write(tx -> ReaderTable.compared(tx, name, url, comparison, now));
   }
 
   /** Deletes a reader with its copies, or one copy, and returns whether it existed. */
   public boolean delete(String name, Signature by, Instant now) {
     return database.write(tx -> {
-      var all = ReaderTable.withCopies(tx, name);
+      var all = ReaderCopyStore.withCopies(tx, name);
       all.forEach(each -> ReaderTable.delete(tx, each.name(), by, now));
       return !all.isEmpty();
     });
   }
 
   private static Status status(
-      Snapshot view, Reader reader, List<Reader> all, long head, int flowLimit) {
+      Snapshot view, ReaderRow row, List<ReaderRow> all, long head, int flowLimit) {
+    var reader = row.reader();
     long fetched = reader.progress().fetched();
     boolean hasStalled = flowLimit > 0 && reader.progress().stalledFlows() > 0;
     return new Status(
-        reader,
+        row,
         Math.max(0, head - fetched),
         head > fetched ? FeedRunTable.oldestAfter(view, fetched) : Optional.empty(),
         hasStalled ? ReaderFlowTable.stalled(view, reader.name(), flowLimit) : List.of(),
@@ -109,12 +99,12 @@ public record ReaderStore(Database database, FeedHead head) {
   }
 
   /**
-   * A contact that is stored.
+   * The result of storing a reader's progress.
    *
    * @param hasChanged whether the progress of any flow may have changed
-   * @param receipt present if the report was a part
+   * @param receipt present if the report was one part of a larger one
    */
-  public record Recorded(boolean hasChanged, Optional<ReportReceipt> receipt) {}
+  record Recorded(boolean hasChanged, Optional<ReportReceipt> receipt) {}
 
   /**
    * A reader at a glance.
@@ -124,9 +114,13 @@ public record ReaderStore(Database database, FeedHead head) {
    * @param copies the other copies of its database that have fetched
    */
   public record Status(
-      Reader reader,
+      ReaderRow row,
       long lag,
       Optional<Instant> oldestUnread,
       List<BehindFlow> stalled,
-      List<Reader> copies) {}
+      List<ReaderRow> copies) {
+    public Reader reader() {
+      return row.reader();
+    }
+  }
 }

@@ -13,15 +13,14 @@ import dev.inorder.event.StoredBody;
 import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.flowtypes.retention.ErasureTable;
-import dev.inorder.producer.feed.Fetch.Page;
 import dev.inorder.producer.model.Flow;
-import dev.inorder.producer.model.Reader.TypeFilter;
+import dev.inorder.producer.model.TypeFilter;
 import dev.inorder.producer.store.FeedRunTable;
 import dev.inorder.producer.store.FlowBaseTable;
 import dev.inorder.producer.store.FlowTable;
-import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Sql;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -78,11 +77,11 @@ final class SqlFeedEvents {
   private final String reader;
   private final TypeFilter pastTypes;
   private final boolean hasVoids;
-  private final List<Stored> taken = new ArrayList<>();
+  private final List<EventRow> taken = new ArrayList<>();
   private final Map<FlowId, Long> ends = new LinkedHashMap<>();
 
   /** The rows of types that the reader no longer reads. It gets only the erasures among them. */
-  private final List<Stored> ofPastTypes = new ArrayList<>();
+  private final List<EventRow> ofPastTypes = new ArrayList<>();
 
   private long bytes;
 
@@ -100,7 +99,7 @@ final class SqlFeedEvents {
    *
    * @param type an empty text for the built-in flow; absent if the row names no flow
    */
-  private record Stored(
+  private record EventRow(
       long position,
       String event,
       String flow,
@@ -111,10 +110,10 @@ final class SqlFeedEvents {
       Optional<Instant> committedAt,
       Optional<String> trace,
       Optional<String> type) {
-    static Stored of(FlowBaseTable.Stored stored) {
+    static EventRow of(FlowBaseTable.NumberedBase stored) {
       var base = stored.base();
       var event = base.event();
-      return new Stored(
+      return new EventRow(
           stored.position(),
           event.eventId().value(),
           base.flowId().value(),
@@ -127,8 +126,8 @@ final class SqlFeedEvents {
           base.type());
     }
 
-    static Stored read(Row row) {
-      return new Stored(
+    static EventRow read(Row row) {
+      return new EventRow(
           row.integer(1),
           row.text(2),
           row.text(3),
@@ -156,15 +155,15 @@ final class SqlFeedEvents {
         view.map(
             ROWS_AT.in(view),
             row -> row.integer(1),
-            Stored::read,
+            EventRow::read,
             slots.stream().map(FeedRunTable.Slot::position).toList(),
             READ_AHEAD_BYTES / slots.size());
-    var found = new TreeMap<Long, Optional<Stored>>();
+    var found = new TreeMap<Long, Optional<EventRow>>();
     slots.forEach(slot -> found.put(slot.number(), Optional.ofNullable(rows.get(slot.position()))));
-    // A base that a refill has put into the outbox is a row like any other.
+    // A number without a row is a deleted event, and the reader gets its flow's base instead.
     if (rows.size() < found.lastKey() - after) {
       var bases = FlowBaseTable.inFeed(view, after, found.lastKey(), request.limit());
-      bases.forEach(base -> found.put(base.number(), Optional.of(Stored.of(base))));
+      bases.forEach(base -> found.put(base.number(), Optional.of(EventRow.of(base))));
       if (bases.size() == request.limit()) {
         found.tailMap(bases.getLast().number(), false).clear();
       }
@@ -193,7 +192,7 @@ final class SqlFeedEvents {
             found -> isPast(found.type()) && FeedRunTable.numberOf(view, id, found.seq()) <= cursor)
         .ifPresent(found ->
             ofPastTypes.addAll(
-                view.list(ROWS_OF_FLOW, Stored::read, id.value(), 0, found.seq(), found.seq())));
+                view.list(ROWS_OF_FLOW, EventRow::read, id.value(), 0, found.seq(), found.seq())));
     var flow = any.filter(found -> matches(found.type().orElse("")));
     long end =
         FeedRunTable.last(
@@ -201,20 +200,20 @@ final class SqlFeedEvents {
     ends.put(id, end);
     if (end > afterSeq) {
       var base = FlowBaseTable.find(view, id).filter(stored -> stored.base().seq() > afterSeq);
-      base.map(Stored::of).ifPresent(this::add);
+      base.map(EventRow::of).ifPresent(this::add);
       long next = base.map(stored -> stored.base().seq()).orElse(afterSeq) + 1;
       long first = FlowBaseTable.covering(view, id, next).orElse(next);
       long last = Math.min(end, first - 1 + Math.max(1, request.limit() / request.flows().size()));
       view
           .list(
               ROWS_OF_FLOW,
-              Stored::read,
+              EventRow::read,
               id.value(),
               READ_AHEAD_BYTES / request.limit(),
               first,
               last)
           .stream()
-          .sorted(comparingLong(Stored::seq))
+          .sorted(comparingLong(EventRow::seq))
           .takeWhile(ignored -> !isFull())
           .forEachOrdered(this::add);
     }
@@ -224,7 +223,7 @@ final class SqlFeedEvents {
     return ends;
   }
 
-  List<Page.Entry> erasures() {
+  List<FeedPage.Entry> erasures() {
     var erasures =
         ErasureTable.findAll(
             view, ofPastTypes.stream().map(row -> new FlowId(row.flow)).distinct().toList());
@@ -237,15 +236,15 @@ final class SqlFeedEvents {
             .toList());
   }
 
-  List<Page.Entry> entries() {
+  List<FeedPage.Entry> entries() {
     return entries(taken);
   }
 
-  private List<Page.Entry> entries(List<Stored> rows) {
+  private List<FeedPage.Entry> entries(List<EventRow> rows) {
     if (rows.isEmpty()) {
       return List.of();
     }
-    var large = rows.stream().filter(row -> row.body.isEmpty()).map(Stored::position).toList();
+    var large = rows.stream().filter(row -> row.body.isEmpty()).map(EventRow::position).toList();
     Map<Long, String> bodies =
         large.isEmpty()
             ? Map.of()
@@ -257,7 +256,7 @@ final class SqlFeedEvents {
                 VOIDS,
                 row -> row.text(1),
                 row -> new Signature(row.text(2), row.text(3)),
-                rows.stream().map(Stored::flow).distinct().toList(),
+                rows.stream().map(EventRow::flow).distinct().toList(),
                 reader);
     return rows.stream()
         .flatMap(row ->
@@ -266,7 +265,7 @@ final class SqlFeedEvents {
         .toList();
   }
 
-  private Optional<Page.Entry> entry(Stored row, String body, Map<String, Signature> voids) {
+  private Optional<FeedPage.Entry> entry(EventRow row, String body, Map<String, Signature> voids) {
     if (row.type.isEmpty()) {
       return withoutFlow(row, body);
     }
@@ -277,12 +276,13 @@ final class SqlFeedEvents {
             .map(event ->
                 DeliveredEvent.write(
                     body,
-                    // Skipping deleted events is decided at each consumer.
+                    // A void of a base gives up the deleted events, which one consumer must not
+                    // decide for others.
                     voids.isEmpty() || Base.isId(event)
                         ? Optional.empty()
                         : Optional.ofNullable(voids.get(Digest.of(body).value()))));
     return Optional.of(
-        new Page.Entry(
+        new FeedPage.Entry(
             flow,
             intact.isPresent() ? row.seq : lowestSeq(row, body),
             intact,
@@ -295,7 +295,7 @@ final class SqlFeedEvents {
    * The row's flow ID is damaged, so the body or the history has to say which flow must wait. The
    * history finds only a flow's last event, but a later one shows the gap by itself.
    */
-  private Optional<Page.Entry> withoutFlow(Stored row, String body) {
+  private Optional<FeedPage.Entry> withoutFlow(EventRow row, String body) {
     record Owner(FlowId flow, String type) {}
     return StoredBody.parse(body)
         .map(event -> new Owner(event.flowId(), event.kind().type().orElse("")))
@@ -306,7 +306,7 @@ final class SqlFeedEvents {
                 row.history))
         .filter(owner -> matches(owner.type))
         .map(owner ->
-            new Page.Entry(
+            new FeedPage.Entry(
                 owner.flow,
                 lowestSeq(row, body),
                 Optional.empty(),
@@ -316,9 +316,11 @@ final class SqlFeedEvents {
   }
 
   /**
-   * Either may be the damaged one, and a reader from now hands out nothing before its first seq.
+   * The seq of a damaged row, whose column or body may be wrong. A reader from now treats all
+   * events before the first seq that it sees as unwanted, so a seq that is too high would lose
+   * some.
    */
-  private static long lowestSeq(Stored row, String body) {
+  private static long lowestSeq(EventRow row, String body) {
     return Math.min(row.seq, StoredBody.parse(body).map(Event::seq).orElse(row.seq));
   }
 
@@ -331,7 +333,7 @@ final class SqlFeedEvents {
         .isPresent();
   }
 
-  private void add(Stored row) {
+  private void add(EventRow row) {
     taken.add(row);
     bytes += row.bytes;
   }

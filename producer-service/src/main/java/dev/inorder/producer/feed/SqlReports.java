@@ -6,29 +6,35 @@ import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.flowtypes.retention.DeletionTable;
 import dev.inorder.flowtypes.retention.ErasureTable;
 import dev.inorder.producer.model.Reader;
-import dev.inorder.producer.model.Reader.ReaderProgress;
+import dev.inorder.producer.model.ReaderProgress;
 import dev.inorder.producer.model.ReaderReport;
-import dev.inorder.producer.model.ReaderReport.ReportReceipt;
+import dev.inorder.producer.model.ReportReceipt;
 import dev.inorder.producer.store.FeedRunTable;
 import dev.inorder.producer.store.ReaderFlowTable;
-import dev.inorder.producer.store.ReaderTable;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Stores one report of a reader: its high-water mark, and the flows that are exceptions to it. */
-record SqlReports(Transaction tx, Reader reader, Reader.Contact contact) {
+/**
+ * Stores one report of a reader: the number up to which it has applied all events, which is called
+ * proven, and the flows that are behind and so excepted from that.
+ */
+record SqlReports(Transaction tx, Reader reader, Fetch request, Reader.Contact contact) {
   /**
    * Stored flows that one report is compared with. If it replaces more, they are deleted unread.
    */
   private static final int COMPARED = 2 * FeedLimits.REPORTED_FLOWS;
 
-  ReaderStore.Recorded record() {
-    var report = contact.report();
+  private static final String TYPES = "SELECT type FROM flow_type";
+
+  /** Has {@code store} write the reader's own row. */
+  ReaderStore.Recorded record(Consumer<Reader> store) {
+    var report = request.report();
     var stored = reader.progress();
     // A cursor that has not moved was checked when it was recorded.
     if (contact.fetched() != stored.fetched()) {
@@ -41,8 +47,10 @@ record SqlReports(Transaction tx, Reader reader, Reader.Contact contact) {
     var receipt = report.part().map(part -> ReportReceipt.of(stored, contact, part));
     var progress =
         receipt.map(each -> each.progress(report.stalledFlows())).orElseGet(this::progressOfWhole);
-    ReaderTable.move(tx, reader, contact, progress);
-    if (progress.proven() < stored.proven() || !contact.filter().equals(reader.filter())) {
+    store.accept(
+        request.update(
+            reader, contact.pastTypes(), progress, () -> tx.list(TYPES, row -> row.text(1))));
+    if (progress.proven() < stored.proven() || !request.filter().equals(reader.filter())) {
       DeletionTable.exclude(tx);
     }
     boolean hasOtherFlows =
@@ -61,7 +69,7 @@ record SqlReports(Transaction tx, Reader reader, Reader.Contact contact) {
    * which its token bounds. A flow that does not exist yet could get any type.
    */
   private Predicate<FlowId> readFlows() {
-    var report = contact.report();
+    var report = request.report();
     var types =
         ReaderFlowTable.types(
             tx,
@@ -70,7 +78,7 @@ record SqlReports(Transaction tx, Reader reader, Reader.Contact contact) {
                     report.decisions().stream().map(ReaderReport.Decision::flow))
                 .toList());
     var filter = contact.pastTypes();
-    // Parts add up, so only flows that exist bound the table.
+    // Every part of a large report adds rows, so unknown flows could fill the table without limit.
     boolean takesUnknown = filter.types().isEmpty() && report.part().isEmpty();
     return flow -> {
       var type = types.get(flow);
@@ -79,15 +87,15 @@ record SqlReports(Transaction tx, Reader reader, Reader.Contact contact) {
   }
 
   /**
-   * An incomplete report that is no part proves nothing new. The earlier proof then stands with all
-   * its flows, unless the reader has gone back.
+   * A report that lists only some of the flows that are behind cannot move the proven number. That
+   * number and its excepted flows then stay, unless the reader's cursor has gone back.
    */
   private boolean isEarlierProofKept() {
-    return !contact.report().isComplete() && contact.fetched() >= reader.progress().fetched();
+    return !request.report().isComplete() && contact.fetched() >= reader.progress().fetched();
   }
 
   private Reader.Progress progressOfWhole() {
-    var report = contact.report();
+    var report = request.report();
     long proven =
         report.isComplete()
             ? contact.fetched()
@@ -104,7 +112,7 @@ record SqlReports(Transaction tx, Reader reader, Reader.Contact contact) {
     Map<FlowId, BehindFlow> after = new HashMap<>(isEarlierProofKept() ? before : Map.of());
     for (var flow : listed) {
       boolean fits = after.containsKey(flow.flow()) || after.size() < COMPARED;
-      if (contact.report().isComplete() || (flow.isStalled() && fits)) {
+      if (request.report().isComplete() || (flow.isStalled() && fits)) {
         after.put(flow.flow(), flow);
       }
     }
@@ -112,7 +120,7 @@ record SqlReports(Transaction tx, Reader reader, Reader.Contact contact) {
     return !after.equals(before);
   }
 
-  private boolean storePart(ReaderReport.Part part, List<BehindFlow> listed) {
+  private boolean storePart(ReaderReport.ReportRange part, List<BehindFlow> listed) {
     var before = new HashMap<>(ReaderFlowTable.inRange(tx, reader.name(), part, COMPARED + 1));
     boolean isCleared = before.size() > COMPARED;
     if (isCleared) {

@@ -1,15 +1,14 @@
 package dev.inorder.producer.inspect;
 
-import dev.inorder.event.Base;
 import dev.inorder.event.Deletion;
 import dev.inorder.event.Holder;
-import dev.inorder.flowtypes.retention.Cut.Hold;
-import dev.inorder.producer.model.ConsumerChanges.Stall;
-import dev.inorder.producer.model.ConsumerChanges.UnhandledEvent;
-import dev.inorder.producer.model.Epoch;
+import dev.inorder.flowtypes.retention.Hold;
+import dev.inorder.producer.continuity.Epoch;
 import dev.inorder.producer.model.FlowReport;
 import dev.inorder.producer.model.FlowSituation;
 import dev.inorder.producer.model.FlowSituation.DeliveryStatus;
+import dev.inorder.producer.model.Stall;
+import dev.inorder.producer.model.UnhandledEvent;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,10 +21,6 @@ final class DeletionExplanation {
 
   private DeletionExplanation() {}
 
-  static long baseSeq(FlowReport report) {
-    return report.deleted().base().map(Base::seq).orElse(0L);
-  }
-
   /** If the relay's consumer needs an event that is deleted, and nothing else stalls the flow. */
   static Optional<Explanation> ofBase(FlowSituation situation, DeliveryStatus delivery) {
     var report = situation.report();
@@ -34,7 +29,7 @@ final class DeletionExplanation {
         && blocked.reason().equals(HISTORY_GONE)) {
       return Optional.of(historyGone(blocked));
     }
-    if (seq > baseSeq(report) || report.diverged().isPresent()) {
+    if (seq > report.deleted().baseSeq() || report.diverged().isPresent()) {
       return Optional.empty();
     }
     if (report.quarantined().isPresent()) {
@@ -56,19 +51,17 @@ final class DeletionExplanation {
   private static Explanation historyGone(Stall.Blocked blocked) {
     var remedy = Remedy.ofHistoryGone(blocked.eventId());
     return new Explanation(
-        Holder.OPERATOR,
-        blocked.seq(),
-        Optional.of(blocked.since()),
-        historyGone("The consumer", blocked.seq()),
-        remedy.advice(),
-        "After a void, the flow continues from the state of the base. No subscription gets the deleted events.",
-        Optional.of(remedy),
-        Optional.empty(),
-        Optional.empty());
+            Holder.OPERATOR,
+            blocked.seq(),
+            Optional.of(blocked.since()),
+            historyGone("The consumer", blocked.seq()),
+            remedy.advice(),
+            "After a void, the flow continues from the state of the base. No subscription gets the deleted events.")
+        .withRemedy(remedy);
   }
 
   private static Explanation baseUnderWay(FlowReport report, DeliveryStatus delivery) {
-    boolean isAccepted = report.accepted() >= baseSeq(report);
+    boolean isAccepted = report.accepted() >= report.deleted().baseSeq();
     return new Explanation(
         isAccepted ? Holder.CONSUMER : Holder.RELAY,
         report.applied() + 1,
@@ -76,7 +69,7 @@ final class DeletionExplanation {
         "The consumer needs seq %d, but the events up to seq %d were deleted. It gets their base instead.%s"
             .formatted(
                 report.applied() + 1,
-                baseSeq(report),
+                report.deleted().baseSeq(),
                 delivery
                     .failure()
                     .map(" Delivery to the consumer is failing: %s."::formatted)
@@ -124,19 +117,17 @@ final class DeletionExplanation {
   private static Explanation accepted(Explanation usual, FlowSituation situation) {
     var unhandled = situation.unhandled();
     return new Explanation(
-        Holder.CONSUMER,
-        usual.seq(),
-        usual.since(),
-        accepted("The consumer", usual.seq())
-            + unhandled.map(event -> " " + event.why()).orElse(""),
-        unhandled
-            .map(UnhandledEvent::advice)
-            .orElse(
-                "The consumer finishes it automatically. If this lasts, see ./inorder subscriptions and its log."),
-        THEN_ERASED,
-        Optional.empty(),
-        unhandled,
-        Optional.empty());
+            Holder.CONSUMER,
+            usual.seq(),
+            usual.since(),
+            accepted("The consumer", usual.seq())
+                + unhandled.map(event -> " " + event.why()).orElse(""),
+            unhandled
+                .map(UnhandledEvent::advice)
+                .orElse(
+                    "The consumer finishes it automatically. If this lasts, see ./inorder subscriptions and its log."),
+            THEN_ERASED)
+        .withUnhandled(unhandled);
   }
 
   /** Why a consumer has not applied an erasure that it has accepted. */
@@ -151,13 +142,13 @@ final class DeletionExplanation {
    */
   static Explanation ofEnded(FlowReport report, Optional<Epoch.Restored> restored) {
     long seq = report.flow().seq();
-    var keeper =
-        report.erasureHolds().stream().filter(hold -> isAcknowledged(hold, report)).findFirst();
+    var holds = report.erasureHolds();
+    var keeper = holds.stream().filter(hold -> isAcknowledged(hold, report)).findFirst();
     if (keeper.isPresent()) {
       return notErasedAt(keeper.get(), seq);
     }
     var unlisted =
-        report.erasureHolds().stream()
+        holds.stream()
             .filter(hold -> hold.by() == Hold.By.READER)
             .map(Hold::name)
             .filter(
@@ -174,7 +165,7 @@ final class DeletionExplanation {
               .formatted(unlisted.get()),
           THEN_ERASED);
     }
-    if (report.erasureHolds().isEmpty()) {
+    if (holds.isEmpty()) {
       return new Explanation(
           Holder.NOBODY,
           seq,
@@ -184,7 +175,7 @@ final class DeletionExplanation {
           "Nothing.");
     }
     return new Explanation(
-        restored.isPresent() && report.erasureHolds().equals(List.of(Hold.By.PRODUCER.hold()))
+        restored.isPresent() && holds.equals(List.of(Hold.By.PRODUCER.hold()))
             ? Holder.OPERATOR
             : Holder.NOBODY,
         seq,

@@ -5,14 +5,14 @@ import static java.util.stream.Collectors.joining;
 import dev.inorder.event.Holder;
 import dev.inorder.event.Kind;
 import dev.inorder.event.ReceiveWord;
-import dev.inorder.producer.model.ConsumerChanges.Stall;
-import dev.inorder.producer.model.ConsumerChanges.UnhandledEvent;
-import dev.inorder.producer.model.Epoch;
+import dev.inorder.producer.continuity.Epoch;
 import dev.inorder.producer.model.FlowReport;
 import dev.inorder.producer.model.FlowReport.Quarantined;
 import dev.inorder.producer.model.FlowSituation;
 import dev.inorder.producer.model.FlowSituation.DeliveryStatus;
 import dev.inorder.producer.model.FlowSituation.NextStep;
+import dev.inorder.producer.model.Stall;
+import dev.inorder.producer.model.UnhandledEvent;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -69,16 +69,8 @@ public record Explanation(
           case RETRY ->
               "The event is redelivered. If it is rejected again, the flow stays quarantined.";
         };
-    return new Explanation(
-        Holder.OPERATOR,
-        seq,
-        since,
-        why,
-        remedy.advice(),
-        then,
-        Optional.of(remedy),
-        Optional.empty(),
-        Optional.empty());
+    return new Explanation(Holder.OPERATOR, seq, since, why, remedy.advice(), then)
+        .withRemedy(remedy);
   }
 
   /**
@@ -95,6 +87,20 @@ public record Explanation(
   Explanation adding(String sentence) {
     return new Explanation(
         holder, seq, since, why + " " + sentence, movedBy, then, remedy, unhandled, reader);
+  }
+
+  Explanation withRemedy(Remedy action) {
+    return new Explanation(
+        holder, seq, since, why, movedBy, then, Optional.of(action), unhandled, reader);
+  }
+
+  Explanation withUnhandled(Optional<UnhandledEvent> event) {
+    return new Explanation(holder, seq, since, why, movedBy, then, remedy, event, reader);
+  }
+
+  Explanation withReader(String name) {
+    return new Explanation(
+        holder, seq, since, why, movedBy, then, remedy, unhandled, Optional.of(name));
   }
 
   private static Explanation ofDelivery(
@@ -116,30 +122,19 @@ public record Explanation(
 
   /** If a later event is waiting too, its explanation comes first. */
   private Explanation with(UnhandledEvent event) {
-    return switch (holder) {
-      case CALLER, NOBODY ->
-          new Explanation(
-              Holder.CONSUMER,
-              event.seq(),
-              Optional.of(event.since()),
-              event.why(),
-              event.advice(),
-              "The subscription continues with this flow's events, in order.",
-              Optional.empty(),
-              Optional.of(event),
-              reader);
-      case RELAY, CONSUMER, OPERATOR ->
-          new Explanation(
-              holder,
-              seq,
-              since,
-              why + " " + event.why(),
-              movedBy,
-              then,
-              remedy,
-              Optional.of(event),
-              reader);
-    };
+    var explained =
+        switch (holder) {
+          case CALLER, NOBODY ->
+              new Explanation(
+                  Holder.CONSUMER,
+                  event.seq(),
+                  Optional.of(event.since()),
+                  event.why(),
+                  event.advice(),
+                  "The subscription continues with this flow's events, in order.");
+          case RELAY, CONSUMER, OPERATOR -> adding(event.why());
+        };
+    return explained.withUnhandled(Optional.of(event));
   }
 
   private static Explanation upToApplied(
@@ -147,12 +142,12 @@ public record Explanation(
     var report = situation.report();
     long seq = report.applied() + 1;
     if (situation.hasForeignSteps() && report.quarantined().isEmpty()) {
-      return ForeignExplanation.foreign(report);
+      return foreign(report);
     }
     if (report.diverged().isPresent()
         && report.quarantined().isEmpty()
         && report.stall().isEmpty()) {
-      return ForeignExplanation.diverged(report.diverged().get());
+      return diverged(report.diverged().get());
     }
     if (situation.next().isEmpty()) {
       return ofCaller(situation, seq, restored);
@@ -300,47 +295,43 @@ public record Explanation(
         "Later events follow.");
   }
 
+  private static Explanation diverged(FlowReport.Diverged diverged) {
+    return new Explanation(
+        Holder.OPERATOR,
+        diverged.seq(),
+        Optional.of(diverged.since()),
+        "Diverged at seq %d: the events that the consumer applied differ from those that the producer committed."
+            .formatted(diverged.seq()),
+        "Run ./inorder check to find the first event that differs, then decide whether the producer or the consumer is right.",
+        "Nothing happens automatically: applied events are not rolled back.");
+  }
+
   /** Explains a flow whose consumer has events that did not come from this producer. */
-  static final class ForeignExplanation {
-    private ForeignExplanation() {}
-
-    static Explanation diverged(FlowReport.Diverged diverged) {
-      return new Explanation(
-          Holder.OPERATOR,
-          diverged.seq(),
-          Optional.of(diverged.since()),
-          "Diverged at seq %d: the events that the consumer applied differ from those that the producer committed."
-              .formatted(diverged.seq()),
-          "Run ./inorder check to find the first event that differs, then decide whether the producer or the consumer is right.",
-          "Nothing happens automatically: applied events are not rolled back.");
+  private static Explanation foreign(FlowReport report) {
+    if (report.ahead() <= report.flow().seq()) {
+      var stall = report.stall().orElseThrow();
+      return stalled(
+          stall.seq(), Optional.of(stall.since()), foreign(stall), Remedy.ofForeign(stall));
     }
+    return new Explanation(
+        Holder.OPERATOR,
+        report.stall().map(Stall::seq).orElse(report.ahead() + 1),
+        report.stall().map(Stall::since),
+        "The consumer has applied this flow up to seq %d, but the producer is at seq %d."
+            .formatted(report.ahead(), report.flow().seq()),
+        "Find out whether the producer or the consumer was restored from a backup, or who else sends events for this flow.",
+        "Nothing happens automatically. An event committed now may conflict with one at the same seq,"
+            + " or cause other events to be applied.");
+  }
 
-    static Explanation foreign(FlowReport report) {
-      if (report.ahead() <= report.flow().seq()) {
-        var stall = report.stall().orElseThrow();
-        return Explanation.stalled(
-            stall.seq(), Optional.of(stall.since()), foreign(stall), Remedy.ofForeign(stall));
-      }
-      return new Explanation(
-          Holder.OPERATOR,
-          report.stall().map(Stall::seq).orElse(report.ahead() + 1),
-          report.stall().map(Stall::since),
-          "The consumer has applied this flow up to seq %d, but the producer is at seq %d."
-              .formatted(report.ahead(), report.flow().seq()),
-          "Find out whether the producer or the consumer was restored from a backup, or who else sends events for this flow.",
-          "Nothing happens automatically. An event committed now may conflict with one at the same seq,"
-              + " or cause other events to be applied.");
-    }
-
-    private static String foreign(Stall stall) {
-      return switch (stall) {
-        case Stall.Gap(long seq, var since, var isLost) ->
-            "The consumer has events after seq %d, which is not committed. They did not come from this producer."
-                .formatted(seq);
-        case Stall.Blocked(long seq, var since, var event, var reason) ->
-            "The consumer has seq %d (%s), which did not come from this producer, and cannot apply it: %s."
-                .formatted(seq, event, reason);
-      };
-    }
+  private static String foreign(Stall stall) {
+    return switch (stall) {
+      case Stall.Gap(long seq, var since, var isLost) ->
+          "The consumer has events after seq %d, which is not committed. They did not come from this producer."
+              .formatted(seq);
+      case Stall.Blocked(long seq, var since, var event, var reason) ->
+          "The consumer has seq %d (%s), which did not come from this producer, and cannot apply it: %s."
+              .formatted(seq, event, reason);
+    };
   }
 }

@@ -4,21 +4,21 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.HttpQueries;
 import dev.inorder.kit.http.Paging;
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.api.ProducerJson;
 import dev.inorder.producer.append.Flows;
-import dev.inorder.producer.append.HttpAdvanceFields.HttpSeqTag;
-import dev.inorder.producer.epoch.RestoreDetector;
-import dev.inorder.producer.model.ConsumerChanges.UnhandledEvent;
+import dev.inorder.producer.append.HttpSeqTag;
+import dev.inorder.producer.continuity.RestoreDetector;
 import dev.inorder.producer.model.Flow;
 import dev.inorder.producer.model.FlowSituation.DeliveryStatus;
 import dev.inorder.producer.model.Reader;
+import dev.inorder.producer.model.UnhandledEvent;
 import dev.inorder.producer.relay.Dispatch;
 import dev.inorder.producer.watch.FlowWatches;
 import dev.inorder.producer.watch.HttpWait;
@@ -101,8 +101,8 @@ public record FlowRoutes(
     return paging.answer(found, ProducerJson::report, report -> report.flow().id().value());
   }
 
-  private static Refused notFound(FlowId flow) {
-    return new Refused(
+  private static RequestRejected notFound(FlowId flow) {
+    return new RequestRejected(
         ProblemCode.NOT_FOUND.problem(
             "flow " + flow + " has no committed events, and the consumer has reported none"));
   }

@@ -2,11 +2,11 @@ package dev.inorder.producer.inspect;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.event.FlowId;
+import dev.inorder.kit.http.EventStream;
 import dev.inorder.kit.http.Request;
-import dev.inorder.kit.http.Response.EventStream;
 import dev.inorder.producer.api.ProducerJson;
 import dev.inorder.producer.model.FlowReport;
-import dev.inorder.producer.model.FlowReport.Ledgers;
+import dev.inorder.producer.model.Ledgers;
 import dev.inorder.producer.watch.FlowWatches;
 import java.io.IOException;
 import java.time.Duration;

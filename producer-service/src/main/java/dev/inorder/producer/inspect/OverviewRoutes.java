@@ -5,12 +5,12 @@ import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.HttpQueries;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.api.ProducerJson;
-import dev.inorder.producer.epoch.EpochRoutes;
-import dev.inorder.producer.epoch.RestoreDetector;
+import dev.inorder.producer.continuity.EpochRoutes;
+import dev.inorder.producer.continuity.RestoreDetector;
 import dev.inorder.producer.inspect.Overview.Selection;
 import dev.inorder.producer.inspect.Overview.Show;
 import dev.inorder.producer.inspect.Overview.Totals;
@@ -19,6 +19,7 @@ import dev.inorder.producer.relay.Dispatch;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /** The producer at a glance. */
 public record OverviewRoutes(
@@ -26,7 +27,7 @@ public record OverviewRoutes(
     Dispatch dispatch,
     RestoreDetector recovery,
     InstantSource clock,
-    boolean hasRelay) {
+    BiConsumer<ObjectNode, Dispatch> describeRelay) {
   private static final Set<String> PARAMETERS = Set.of("show", "starts_with", "limit", "type");
   private static final int DEFAULT_LIMIT = 50;
   private static final int LARGEST_LIMIT = 200;
@@ -40,13 +41,7 @@ public record OverviewRoutes(
     var body = ProducerJson.object().put("as_of", Timestamp.of(clock.instant()));
     var seen = overview.look(selection);
     put(seen.totals(), body);
-    var relay = body.putObject("relay");
-    if (hasRelay) {
-      dispatch.silentSince().ifPresent(since -> relay.put("silent_since", Timestamp.of(since)));
-      dispatch.failure().ifPresent(why -> relay.put("failure", why));
-    } else {
-      relay.put("off", true);
-    }
+    describeRelay.accept(body.putObject("relay"), dispatch);
     recovery
         .epoch()
         .restored()

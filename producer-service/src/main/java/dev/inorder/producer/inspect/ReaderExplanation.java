@@ -4,9 +4,9 @@ import static java.util.Comparator.comparing;
 
 import dev.inorder.event.Holder;
 import dev.inorder.flowtypes.BehindFlow;
-import dev.inorder.producer.model.Epoch;
+import dev.inorder.producer.continuity.Epoch;
 import dev.inorder.producer.model.FlowReport;
-import dev.inorder.producer.model.Reader.ReaderProgress;
+import dev.inorder.producer.model.ReaderProgress;
 import java.util.Optional;
 
 /** Explains a flow that waits for a reader. */
@@ -30,7 +30,7 @@ final class ReaderExplanation {
   /** For a producer without a relay. */
   static Explanation unread(FlowReport report) {
     var flow = report.flow();
-    long deleted = DeletionExplanation.baseSeq(report);
+    long deleted = report.deleted().baseSeq();
     var why =
         flow.type()
             .map(type ->
@@ -53,15 +53,12 @@ final class ReaderExplanation {
         advice,
         deleted == 0
             ? "The flow's events are delivered in order."
-            : "The reader starts at the base of the deleted events, and gets the later ones in order.",
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+            : "The reader starts at the base of the deleted events, and gets the later ones in order.");
   }
 
   private static String whyBehind(ReaderProgress reader, FlowReport report) {
     long seq = reader.applied() + 1;
-    long deleted = DeletionExplanation.baseSeq(report);
+    long deleted = report.deleted().baseSeq();
     boolean isErasure = report.deleted().erasure().equals(Optional.of(seq));
     if (isErasure && seq <= reader.accepted()) {
       return DeletionExplanation.accepted("Reader " + reader.name(), seq);
@@ -83,19 +80,17 @@ final class ReaderExplanation {
     long seq = reader.applied() + 1;
     var why = whyBehind(reader, report);
     return new Explanation(
-        restored.isPresent() ? Holder.OPERATOR : Holder.CONSUMER,
-        seq,
-        restored.map(Epoch.Restored::since),
-        why,
-        restored.isPresent()
-            ? "Run ./inorder resume: a restored producer serves no reader."
-            : "The reader fetches and applies it automatically. ./inorder readers shows its lag and last contact. If this lasts without any lag, run ./inorder check.",
-        report.deleted().erasure().isPresent()
-            ? "The reader deletes the flow's payloads, and applies the erasure."
-            : "Later events follow.",
-        Optional.empty(),
-        Optional.empty(),
-        Optional.of(reader.name()));
+            restored.isPresent() ? Holder.OPERATOR : Holder.CONSUMER,
+            seq,
+            restored.map(Epoch.Restored::since),
+            why,
+            restored.isPresent()
+                ? "Run ./inorder resume: a restored producer serves no reader."
+                : "The reader fetches and applies it automatically. ./inorder readers shows its lag and last contact. If this lasts without any lag, run ./inorder check.",
+            report.deleted().erasure().isPresent()
+                ? "The reader deletes the flow's payloads, and applies the erasure."
+                : "Later events follow.")
+        .withReader(reader.name());
   }
 
   private static Explanation stalled(String reader, BehindFlow flow) {
@@ -107,17 +102,15 @@ final class ReaderExplanation {
           case UNHANDLED -> "Reader %s has applied seq %d but not handled it: %s.";
         };
     return new Explanation(
-        flow.cause() == BehindFlow.Cause.UNHANDLED ? Holder.CONSUMER : Holder.OPERATOR,
-        flow.seq(),
-        Optional.of(flow.since()),
-        flow.reason().equals(DeletionExplanation.HISTORY_GONE)
-            ? DeletionExplanation.historyGone("Reader " + reader, flow.seq())
-            : what.formatted(reader, flow.seq(), flow.reason())
-                + flow.detail().map(" "::concat).orElse(""),
-        "Run ./inorder explain with --source at %s, which names the remedy.".formatted(reader),
-        "The reader continues with this flow's events, in order. Other readers are not affected.",
-        Optional.empty(),
-        Optional.empty(),
-        Optional.of(reader));
+            flow.cause() == BehindFlow.Cause.UNHANDLED ? Holder.CONSUMER : Holder.OPERATOR,
+            flow.seq(),
+            Optional.of(flow.since()),
+            flow.reason().equals(DeletionExplanation.HISTORY_GONE)
+                ? DeletionExplanation.historyGone("Reader " + reader, flow.seq())
+                : what.formatted(reader, flow.seq(), flow.reason())
+                    + flow.detail().map(" "::concat).orElse(""),
+            "Run ./inorder explain with --source at %s, which names the remedy.".formatted(reader),
+            "The reader continues with this flow's events, in order. Other readers are not affected.")
+        .withReader(reader);
   }
 }

@@ -23,9 +23,22 @@ import java.util.function.Supplier;
 public record ReadersOnly(
     Flows flows, Overview overview, Supplier<List<ReaderStore.Status>> readers)
     implements Flows, Overview {
+  private static final AdvanceOutcome BUILT_IN_REFUSAL =
+      new AdvanceOutcome.Invalid(
+          List.of(
+              new Fault(
+                  "/kind",
+                  "must begin with a flow type, like order.placed: this producer has no relay, and readers get only typed events")));
+
+  /** Refuses the built-in flow, whose events nothing would deliver without a relay. */
   @Override
   public List<AdvanceOutcome> advance(List<Advance> requests, int room) {
-    return new TypedOnly(flows::advance).advance(requests, room);
+    var typed = requests.stream().filter(ReadersOnly::isTyped).toList();
+    var outcomes =
+        (typed.isEmpty() ? List.<AdvanceOutcome>of() : flows.advance(typed, room)).iterator();
+    return requests.stream()
+        .map(request -> isTyped(request) ? outcomes.next() : BUILT_IN_REFUSAL)
+        .toList();
   }
 
   @Override
@@ -61,6 +74,10 @@ public record ReadersOnly(
   @Override
   public Totals totals() {
     return ofSlowest(overview.totals());
+  }
+
+  private static boolean isTyped(Advance request) {
+    return request.event().kind().type().isPresent();
   }
 
   private Seen among(Selection selection, Show show, Predicate<FlowReport> isShown) {
@@ -102,29 +119,5 @@ public record ReadersOnly(
         Optional.empty(),
         Optional.empty(),
         Optional.empty());
-  }
-
-  /** Refuses the built-in flow, whose events nothing would deliver without a relay. */
-  public record TypedOnly(Flows.Writer flows) implements Flows.Writer {
-    private static final AdvanceOutcome REFUSAL =
-        new AdvanceOutcome.Invalid(
-            List.of(
-                new Fault(
-                    "/kind",
-                    "must begin with a flow type, like order.placed: this producer has no relay, and readers get only typed events")));
-
-    @Override
-    public List<AdvanceOutcome> advance(List<Advance> requests, int room) {
-      var typed = requests.stream().filter(TypedOnly::isTyped).toList();
-      var outcomes =
-          (typed.isEmpty() ? List.<AdvanceOutcome>of() : flows.advance(typed, room)).iterator();
-      return requests.stream()
-          .map(request -> isTyped(request) ? outcomes.next() : REFUSAL)
-          .toList();
-    }
-
-    private static boolean isTyped(Advance request) {
-      return request.event().kind().type().isPresent();
-    }
   }
 }

@@ -8,9 +8,9 @@ import dev.inorder.event.EventId;
 import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.Word;
 import dev.inorder.producer.model.BuiltInFlow;
-import dev.inorder.producer.model.ConsumerChanges.Stall;
 import dev.inorder.producer.model.FlowReport;
 import dev.inorder.producer.model.FlowSituation;
+import dev.inorder.producer.model.Stall;
 import java.util.Optional;
 
 /**
@@ -19,9 +19,9 @@ import java.util.Optional;
  * @param event its target, if the producer knows it
  * @param advice what to do, for people
  */
-public record Remedy(Action action, Optional<EventId> event, String advice) {
+public record Remedy(RemedyAction action, Optional<EventId> event, String advice) {
   /** Each is also a command of the CLI. */
-  public enum Action implements Word {
+  public enum RemedyAction implements Word {
     VOID,
     EVICT,
     ACKNOWLEDGE,
@@ -33,12 +33,12 @@ public record Remedy(Action action, Optional<EventId> event, String advice) {
     if (report.applied() == report.accepted()
         && report.exceptions().consumerSeq() > report.accepted()) {
       return on(
-          Action.ACKNOWLEDGE,
+          RemedyAction.ACKNOWLEDGE,
           event,
           "The consumer has applied this seq. If it applied this event, repair it; if it applied a different one, acknowledge the conflict");
     }
     return on(
-        Action.REPAIR,
+        RemedyAction.REPAIR,
         event,
         "Restore its body from the consumer's copy, or from a backup with --file");
   }
@@ -46,26 +46,27 @@ public record Remedy(Action action, Optional<EventId> event, String advice) {
   static Remedy ofRefused(FlowReport report, FlowReport.Quarantined refused) {
     if (report.stall().orElse(null) instanceof Stall.Blocked blocked
         && blocked.reason().equals(Damage.DAMAGED.word())) {
-      return on(Action.EVICT, blocked.eventId(), "The consumer's copy is damaged. To replace it");
+      return on(
+          RemedyAction.EVICT, blocked.eventId(), "The consumer's copy is damaged. To replace it");
     }
     if (report.exceptions().consumerSeq() >= refused.seq()) {
       return on(
-          Action.ACKNOWLEDGE,
+          RemedyAction.ACKNOWLEDGE,
           refused.eventId(),
           "The consumer has applied a different event at this seq. To keep that event");
     }
     if (refused.reason().equals(ReceiveWord.INVALID_EVENT.word())) {
       return new Remedy(
-          Action.RETRY,
+          RemedyAction.RETRY,
           Optional.of(refused.eventId()),
           "Upgrade or fix the consumer, then retry: ./inorder retry %s --reason TEXT"
               .formatted(shellQuoted(report.flow().id().value())));
     }
     var advice = "If the producer's event is the right one, evict the consumer's";
     return refused.reason().equals(ReceiveWord.ID_CONFLICT.word())
-        ? on(Action.EVICT, refused.eventId(), advice)
+        ? on(RemedyAction.EVICT, refused.eventId(), advice)
         : new Remedy(
-            Action.EVICT,
+            RemedyAction.EVICT,
             Optional.empty(),
             "%s: ./inorder evict --flow %s --seq %d --reason TEXT"
                 .formatted(advice, shellQuoted(report.flow().id().value()), refused.seq()));
@@ -75,12 +76,12 @@ public record Remedy(Action action, Optional<EventId> event, String advice) {
     return switch (stall) {
       case Stall.Blocked blocked ->
           on(
-              Action.EVICT,
+              RemedyAction.EVICT,
               blocked.eventId(),
               "Find out who sent it. To skip the event, void it; to free its seq for this producer");
       case Stall.Gap ignored ->
           new Remedy(
-              Action.EVICT,
+              RemedyAction.EVICT,
               Optional.empty(),
               "Find out whether the producer was restored from a backup, or who else sends events for this flow."
                   + " To remove those events, run ./inorder evict on each.");
@@ -89,19 +90,19 @@ public record Remedy(Action action, Optional<EventId> event, String advice) {
 
   static Remedy ofHistoryGone(EventId base) {
     return on(
-        Action.VOID,
+        RemedyAction.VOID,
         base,
         "Restore a backup of the consumer that has the deleted events. To continue without them instead");
   }
 
   static Remedy ofBlocked(Stall.Blocked blocked, FlowSituation situation) {
     if (blocked.reason().equals(Damage.DAMAGED.word())) {
-      return on(Action.EVICT, blocked.eventId(), "Replace it with the producer's copy");
+      return on(RemedyAction.EVICT, blocked.eventId(), "Replace it with the producer's copy");
     }
     if (situation.violation().isPresent()
         && !blocked.reason().equals(BlockReason.UNKNOWN_KIND.word())) {
       return on(
-          Action.VOID,
+          RemedyAction.VOID,
           blocked.eventId(),
           "The event violates the producer's own definition, and a committed event cannot be changed."
               + " Fix the code that appended it, and skip the event");
@@ -118,7 +119,7 @@ public record Remedy(Action action, Optional<EventId> event, String advice) {
                         () -> BuiltInFlow.fix(reason, situation.next().orElseThrow().schema())))
             .orElse(
                 "This producer does not know that reason; upgrade it to the consumer's version for advice.");
-    return on(Action.VOID, blocked.eventId(), fix + " To skip the event instead");
+    return on(RemedyAction.VOID, blocked.eventId(), fix + " To skip the event instead");
   }
 
   /**
@@ -146,7 +147,7 @@ public record Remedy(Action action, Optional<EventId> event, String advice) {
         .formatted(type);
   }
 
-  private static Remedy on(Action action, EventId event, String advice) {
+  private static Remedy on(RemedyAction action, EventId event, String advice) {
     return new Remedy(
         action,
         Optional.of(event),

@@ -28,17 +28,17 @@ public final class SqlOverview implements Overview {
   private static final String TOTALS =
       """
       SELECT
-        coalesce((SELECT max(position) FROM outbox), 0),
-        (SELECT committed_at FROM outbox ORDER BY position LIMIT 1),
-        CASE WHEN ?2 = 1 THEN (SELECT count(*) FROM (SELECT 1 FROM unsent LIMIT ?1) AS to_send) END,
-        CASE WHEN ?2 = 1 THEN (SELECT committed_at FROM unsent ORDER BY position LIMIT 1) END,
-        (SELECT count(*) FROM (SELECT 1 FROM stall WHERE event_id IS NULL LIMIT ?1) AS gap),
-        (SELECT count(*) FROM (SELECT 1 FROM stall WHERE event_id IS NOT NULL LIMIT ?1) AS blocked),
-        (SELECT count(*) FROM (SELECT 1 FROM diverged LIMIT ?1) AS diverging),
-        (SELECT count(*) FROM unhandled),
-        (SELECT count(DISTINCT flow_id) FROM reader_flow WHERE cause = 'gap'),
-        (SELECT count(DISTINCT flow_id) FROM reader_flow WHERE cause IN ('blocked', 'parked')),
-        (SELECT count(DISTINCT flow_id) FROM reader_flow WHERE cause = 'unhandled')\
+        coalesce((SELECT max(position) FROM outbox), 0) AS committed,
+        (SELECT committed_at FROM outbox ORDER BY position LIMIT 1) AS oldest,
+        CASE WHEN ?2 = 1 THEN (SELECT count(*) FROM (SELECT 1 FROM unsent LIMIT ?1) AS to_send) END AS to_send,
+        CASE WHEN ?2 = 1 THEN (SELECT committed_at FROM unsent ORDER BY position LIMIT 1) END AS oldest_to_send,
+        (SELECT count(*) FROM (SELECT 1 FROM stall WHERE event_id IS NULL LIMIT ?1) AS gap) AS gap,
+        (SELECT count(*) FROM (SELECT 1 FROM stall WHERE event_id IS NOT NULL LIMIT ?1) AS blocked) AS blocked,
+        (SELECT count(*) FROM (SELECT 1 FROM diverged LIMIT ?1) AS diverging) AS diverged,
+        (SELECT count(*) FROM unhandled) AS unhandled,
+        (SELECT count(DISTINCT flow_id) FROM reader_flow WHERE cause = 'gap') AS reader_gap,
+        (SELECT count(DISTINCT flow_id) FROM reader_flow WHERE cause IN ('blocked', 'parked')) AS reader_blocked,
+        (SELECT count(DISTINCT flow_id) FROM reader_flow WHERE cause = 'unhandled') AS reader_unhandled\
       """;
 
   /** Of several refused events of a flow the first counts, which is the one that is shown. */
@@ -167,11 +167,11 @@ ORDER BY flow_id LIMIT ?3\
 
   private final FlowTypeTable types = new FlowTypeTable();
   private final Database database;
-  private final boolean hasRelay;
+  private final boolean countsUnsent;
 
   /** Without a relay every event stays unsent, and is not counted as that. */
-  public SqlOverview(Database database, boolean hasRelay) {
-    this.hasRelay = hasRelay;
+  public SqlOverview(Database database, boolean countsUnsent) {
+    this.countsUnsent = countsUnsent;
     this.database = database;
   }
 
@@ -197,20 +197,20 @@ ORDER BY flow_id LIMIT ?3\
   private Totals totals(Snapshot view) {
     var quarantined =
         view.map(COUNT_QUARANTINED, SqlOverview::reason, row -> row.integer(2), COUNTED_UP_TO);
-    return view.one(TOTALS, row -> totals(row, quarantined), COUNTED_UP_TO, hasRelay ? 1 : 0);
+    return view.one(TOTALS, row -> totals(row, quarantined), COUNTED_UP_TO, countsUnsent ? 1 : 0);
   }
 
   private static Totals totals(Row row, Map<ReceiveWord, Long> quarantined) {
     return new Totals(
-        row.integer(1),
-        row.time(2),
-        row.integer(3),
-        row.time(4),
+        row.integer("committed"),
+        row.time("oldest"),
+        row.integer("to_send"),
+        row.time("oldest_to_send"),
         quarantined,
-        row.integer(5) + row.integer(9),
-        row.integer(6) + row.integer(10),
-        row.integer(7),
-        row.integer(8) + row.integer(11));
+        row.integer("gap") + row.integer("reader_gap"),
+        row.integer("blocked") + row.integer("reader_blocked"),
+        row.integer("diverged"),
+        row.integer("unhandled") + row.integer("reader_unhandled"));
   }
 
   private static ReceiveWord reason(Row row) {
@@ -224,19 +224,9 @@ ORDER BY flow_id LIMIT ?3\
     return switch (selection.show()) {
       case ALL ->
           Stream.concat(
-              stuck(view, selection, QUARANTINED, BLOCKED, GAPS, UNHANDLED),
-              inTurn(
-                  view,
-                  selection,
-                  STALLED_AT_READERS,
-                  AHEAD,
-                  DIVERGED,
-                  RECENT,
-                  selection.type().isPresent() ? OF_TYPE : BY_ID));
-      case ATTENTION ->
-          Stream.concat(
-              stuck(view, selection, QUARANTINED, BLOCKED, GAPS, UNHANDLED),
-              inTurn(view, selection, STALLED_AT_READERS, AHEAD, DIVERGED));
+              needingAttention(view, selection),
+              inTurn(view, selection, RECENT, selection.type().isPresent() ? OF_TYPE : BY_ID));
+      case ATTENTION -> needingAttention(view, selection);
       case QUARANTINED -> stuck(view, selection, QUARANTINED);
       case BLOCKED -> stuckAnywhere(view, selection, BLOCKED, "'blocked', 'parked'");
       case GAP -> stuckAnywhere(view, selection, GAPS, "'gap'");
@@ -246,6 +236,12 @@ ORDER BY flow_id LIMIT ?3\
           Stream.concat(
               stuck(view, selection, BLOCKED, GAPS), inTurn(view, selection, RECENT_TO_APPLY));
     };
+  }
+
+  private static Stream<FlowId> needingAttention(Snapshot view, Selection selection) {
+    return Stream.concat(
+        stuck(view, selection, QUARANTINED, BLOCKED, GAPS, UNHANDLED),
+        inTurn(view, selection, STALLED_AT_READERS, AHEAD, DIVERGED));
   }
 
   private static Stream<FlowId> stuckAnywhere(

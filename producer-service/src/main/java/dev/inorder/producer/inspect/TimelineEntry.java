@@ -5,9 +5,9 @@ import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Word;
 import dev.inorder.producer.model.ConsumerChanges;
-import dev.inorder.producer.model.ConsumerChanges.Stall;
 import dev.inorder.producer.model.OperatorAction;
 import dev.inorder.producer.model.OutboxEntry;
+import dev.inorder.producer.model.Stall;
 import dev.inorder.producer.relay.Outbox;
 import java.util.Map;
 import java.util.Optional;
@@ -75,7 +75,7 @@ public record TimelineEntry(
     return of(What.ACCEPTED, entry.flowId(), entry.seq(), entry.eventId());
   }
 
-  public static TimelineEntry refused(Outbox.Refused refused) {
+  public static TimelineEntry refused(Outbox.QuarantinedEvent refused) {
     var entry = refused.entry();
     return of(What.QUARANTINED, entry.flowId(), entry.seq(), entry.eventId())
         .because(refused.reason().word());

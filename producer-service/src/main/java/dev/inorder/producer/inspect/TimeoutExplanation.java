@@ -1,6 +1,6 @@
 package dev.inorder.producer.inspect;
 
-import dev.inorder.producer.model.Epoch;
+import dev.inorder.producer.continuity.Epoch;
 import dev.inorder.producer.model.FlowSituation;
 import dev.inorder.types.internal.Durations;
 import java.time.Duration;

@@ -8,9 +8,7 @@ import dev.inorder.event.GapCause;
 import dev.inorder.event.Ledger;
 import dev.inorder.event.Progress;
 import dev.inorder.flowtypes.BehindFlow;
-import dev.inorder.flowtypes.retention.Cut.Hold;
-import dev.inorder.producer.model.ConsumerChanges.Stall;
-import dev.inorder.producer.model.Reader.ReaderProgress;
+import dev.inorder.flowtypes.retention.Hold;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -110,13 +108,6 @@ public record FlowReport(
   public FlowReport atReaders(Predicate<String> names) {
     var some = readers.stream().filter(reader -> names.test(reader.name())).toList();
     long slowest = some.stream().mapToLong(ReaderProgress::applied).min().orElse(0);
-    Function<Function<ReaderProgress, List<Long>>, List<Long>> seqs =
-        part ->
-            some.stream()
-                .flatMap(reader -> part.apply(reader).stream())
-                .distinct()
-                .sorted()
-                .toList();
     return new FlowReport(
         flow,
         some.stream().mapToLong(ReaderProgress::accepted).min().orElse(0),
@@ -129,10 +120,15 @@ public record FlowReport(
             .min(comparingLong(Stall::seq)),
         Optional.empty(),
         new Exceptions(
-            seqs.apply(ReaderProgress::voided), seqs.apply(ReaderProgress::acknowledged), slowest),
+            seqs(some, ReaderProgress::voided), seqs(some, ReaderProgress::acknowledged), slowest),
         readers,
         false,
         deleted);
+  }
+
+  private static List<Long> seqs(
+      List<ReaderProgress> readers, Function<ReaderProgress, List<Long>> part) {
+    return readers.stream().map(part).flatMap(List::stream).distinct().sorted().toList();
   }
 
   private static Optional<Stall> stall(BehindFlow flow) {
@@ -220,41 +216,6 @@ public record FlowReport(
   }
 
   /**
-   * The seqs up to which a flow is committed, accepted and applied. None exceeds the one before.
-   */
-  public record Ledgers(long committed, long accepted, long applied) {
-
-    /** An event that has reached its next stage, with the flow's seqs afterwards. */
-    public record Change(Ledger ledger, long seq, Ledgers after) {}
-
-    /**
-     * The first of the changes that lead from here to {@code target}, always in the same order, so
-     * that whoever was told of some of them can be told of the others.
-     */
-    public Optional<Change> nextTo(Ledgers target) {
-      if (applied < Math.min(target.applied, accepted)) {
-        return Optional.of(change(Ledger.APPLIED, applied + 1));
-      }
-      if (accepted < Math.min(target.accepted, committed)) {
-        return Optional.of(change(Ledger.ACCEPTED, accepted + 1));
-      }
-      return committed < target.committed
-          ? Optional.of(change(Ledger.COMMITTED, committed + 1))
-          : Optional.empty();
-    }
-
-    private Change change(Ledger ledger, long seq) {
-      var after =
-          switch (ledger) {
-            case COMMITTED -> new Ledgers(seq, accepted, applied);
-            case ACCEPTED -> new Ledgers(committed, seq, applied);
-            case APPLIED -> new Ledgers(committed, accepted, seq);
-          };
-      return new Change(ledger, seq, after);
-    }
-  }
-
-  /**
    * The flow's base and erasure, if any of its events are deleted.
    *
    * @param erasure the seq of its erasure
@@ -263,6 +224,11 @@ public record FlowReport(
   public record DeletedHistory(Optional<Base> base, Optional<Long> erasure, List<Hold> holds) {
     public static final DeletedHistory NOTHING =
         new DeletedHistory(Optional.empty(), Optional.empty(), List.of());
+
+    /** The seq up to which the flow's events are deleted; 0 if none is. */
+    public long baseSeq() {
+      return base.map(Base::seq).orElse(0L);
+    }
 
     /** For a producer that has no relay. */
     public DeletedHistory withoutRelay() {

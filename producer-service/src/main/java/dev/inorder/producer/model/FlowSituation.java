@@ -1,10 +1,8 @@
 package dev.inorder.producer.model;
 
-import dev.inorder.event.Base;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowShape;
-import dev.inorder.producer.model.ConsumerChanges.UnhandledEvent;
 import dev.inorder.types.Timeout;
 import java.time.Instant;
 import java.util.Optional;
@@ -50,7 +48,7 @@ public record FlowSituation(
         || (next.isEmpty()
             && report
                 .stall()
-                .filter(stall -> stall.seq() > report.deleted().base().map(Base::seq).orElse(0L))
+                .filter(stall -> stall.seq() > report.deleted().baseSeq())
                 .isPresent());
   }
 

@@ -17,14 +17,14 @@ public record OperatorAction(
     long position, Instant at, FlowId flow, EventId event, Signature by, Word action) {
 
   /** What an operator can do to an event at the producer. */
-  public enum Action implements Word {
+  public enum OutboxAction implements Word {
     REDELIVER,
     ACKNOWLEDGE,
     REPAIR
   }
 
   /** An event that no longer holds its flow back, as it stood before, and who decided that. */
-  public record Released(OutboxEntry entry, Signature by, Action action) {
+  public record Released(OutboxEntry entry, Signature by, OutboxAction action) {
     /** By how many events this changes the backlog. */
     public int backlogChange() {
       return switch (action) {

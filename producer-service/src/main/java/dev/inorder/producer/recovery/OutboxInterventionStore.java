@@ -14,7 +14,7 @@ import dev.inorder.event.Intervention.Outcome;
 import dev.inorder.event.Signature;
 import dev.inorder.flowtypes.FlowTypeTable;
 import dev.inorder.producer.model.BuiltInFlow;
-import dev.inorder.producer.model.OperatorAction;
+import dev.inorder.producer.model.OperatorAction.OutboxAction;
 import dev.inorder.producer.model.OperatorAction.Released;
 import dev.inorder.producer.model.OperatorAction.Retried;
 import dev.inorder.producer.model.OperatorAction.RetryFilter;
@@ -65,8 +65,7 @@ public record OutboxInterventionStore(
       AcknowledgedTable.add(tx, entry);
       QuarantineTable.remove(tx, List.of(event));
       DivergedTable.remove(tx, entry.flowId());
-      return audited(
-          tx, outcome, new Released(entry, request.by(), OperatorAction.Action.ACKNOWLEDGE));
+      return audited(tx, outcome, new Released(entry, request.by(), OutboxAction.ACKNOWLEDGE));
     });
   }
 
@@ -81,11 +80,9 @@ public record OutboxInterventionStore(
       if (!request.takesEffect(outcome)) {
         return new Written<>(outcome, List.of());
       }
-      SqlBodyRepair.write(tx, found.orElseThrow(), original);
-      return audited(
-          tx,
-          outcome,
-          new Released(found.orElseThrow(), request.by(), OperatorAction.Action.REPAIR));
+      var entry = found.orElseThrow();
+      SqlBodyRepair.write(tx, entry, original);
+      return audited(tx, outcome, new Released(entry, request.by(), OutboxAction.REPAIR));
     });
   }
 
@@ -194,7 +191,7 @@ public record OutboxInterventionStore(
             historyAt(view, flow.id(), original.seq() - 1).then(original),
             historyAt(view, flow.id(), original.seq()));
       }
-      var base = FlowBaseTable.find(view, flow.id()).map(FlowBaseTable.Stored::base);
+      var base = FlowBaseTable.find(view, flow.id()).map(FlowBaseTable.NumberedBase::base);
       var history = base.map(Base::history).orElse(History.START);
       for (long seq = base.map(Base::seq).orElse(0L) + 1; seq <= flow.seq(); seq++) {
         var event =
@@ -216,7 +213,7 @@ public record OutboxInterventionStore(
           : view.find(HISTORY, row -> History.of(row.optionalText(1)), flow.value(), seq)
               .or(() ->
                   FlowBaseTable.find(view, flow)
-                      .map(FlowBaseTable.Stored::base)
+                      .map(FlowBaseTable.NumberedBase::base)
                       .filter(base -> base.seq() == seq)
                       .map(Base::history))
               .orElse(History.UNKNOWN);

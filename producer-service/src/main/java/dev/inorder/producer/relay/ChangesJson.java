@@ -12,11 +12,11 @@ import dev.inorder.event.Signature;
 import dev.inorder.event.SourceId;
 import dev.inorder.event.Word;
 import dev.inorder.flowtypes.JsonRequests;
+import dev.inorder.producer.continuity.FetchCaller;
 import dev.inorder.producer.model.ConsumerChanges;
 import dev.inorder.producer.model.ConsumerChanges.AppliedPrefix;
-import dev.inorder.producer.model.ConsumerChanges.Stall;
-import dev.inorder.producer.model.ConsumerChanges.UnhandledEvent;
-import dev.inorder.producer.model.Reader;
+import dev.inorder.producer.model.Stall;
+import dev.inorder.producer.model.UnhandledEvent;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ final class ChangesJson {
   private ChangesJson() {}
 
   /**
-   * @throws dev.inorder.kit.http.Problem.Refused if the body is not this, or is another source's
+   * @throws dev.inorder.kit.http.RequestRejected if the body is not this, or is another source's
    */
   static ConsumerChanges read(byte[] body, SourceId source, List<String> relayCapabilities) {
     return new ChangesJson().changes(JsonRequests.parse(body), source, relayCapabilities);
@@ -66,7 +66,8 @@ final class ChangesJson {
     var interventions = optionalList(fields, "interventions");
     var unhandled = optionalList(fields, "unhandled");
     var bookmark =
-        JsonRequests.optionalText(fields, "bookmark", Reader.BOOKMARK_RULE, Reader.IS_BOOKMARK);
+        JsonRequests.optionalText(
+            fields, "bookmark", FetchCaller.BOOKMARK_RULE, FetchCaller.IS_BOOKMARK);
     note(fields, "");
     JsonRequests.requireNone(faults);
     Map<FlowId, AppliedPrefix> appliedFlows = new HashMap<>();
@@ -97,14 +98,14 @@ final class ChangesJson {
   }
 
   /** Empty for an action that only a newer consumer knows. */
-  private static Optional<ConsumerChanges.Action> action(Fields fields) {
+  private static Optional<ConsumerChanges.ConsumerAction> action(Fields fields) {
     return fields
         .spelled("act", "must be an action", Optional::of)
-        .flatMap(word -> Word.parse(ConsumerChanges.Action.class, word));
+        .flatMap(word -> Word.parse(ConsumerChanges.ConsumerAction.class, word));
   }
 
   private static Optional<ConsumerChanges.Intervened> intervened(
-      ConsumerChanges.Action action, Fields fields) {
+      ConsumerChanges.ConsumerAction action, Fields fields) {
     var flow = fields.flowId("flow_id");
     var seq = fields.seq("seq");
     var event = fields.eventId("event_id");

@@ -6,7 +6,6 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.Limits;
 import dev.inorder.producer.model.OutboxEntry;
 import dev.inorder.producer.relay.DispatchPolicy.RetryCounts.Queue;
-import dev.inorder.producer.relay.FlowReceipts.DeliveryOutcome;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,15 +1,13 @@
 package dev.inorder.producer.relay;
 
-import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Limits;
-import dev.inorder.event.Mark;
+import dev.inorder.producer.continuity.LateCommit;
 import dev.inorder.producer.model.FlowSituation.DeliveryStatus;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.model.Receipt;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,7 +45,7 @@ public interface Dispatch extends AutoCloseable {
   /** Keeps what a report says and ends its claim's lease. */
   ReportResult report(Report report);
 
-  /** Gives flows their next turn at once, since events of them are to be sent again. */
+  /** Ends the backoff of some flows, because events of them are to be sent again. */
   void sendAgain(Set<FlowId> flows);
 
   DeliveryStatus delivery(FlowId flow);
@@ -70,29 +68,17 @@ public interface Dispatch extends AutoCloseable {
    *
    * @param lease how long the claim on their flows holds unless it is ended by a report before
    * @param goesOn whether asking again at once makes sense; not where the producer is stopping
-   * @param late the latest high-water mark of an event that was committed out of position order
+   * @param late the latest event that was committed after events with higher positions
    */
   record Claim(
       String id,
       Duration lease,
       List<OutboxEntry> entries,
       boolean goesOn,
-      Optional<LateMark> late) {
-    /** A position above all that were taken when the event was first seen. */
-    public record LateMark(long position, EventId event) {}
+      Optional<LateCommit> late) {
 
     public Claim(String id, Duration lease, List<OutboxEntry> entries, boolean goesOn) {
       this(id, lease, entries, goesOn, Optional.empty());
-    }
-
-    /** The high-water mark that is sent with the entries; nothing if there are none. */
-    public Optional<Mark> mark(long epoch) {
-      return entries.stream()
-          .max(Comparator.comparingLong(OutboxEntry::position))
-          .map(last ->
-              late.filter(mark -> mark.position > last.position())
-                  .map(mark -> new Mark(epoch, mark.position, mark.event))
-                  .orElseGet(() -> new Mark(epoch, last.position(), last.eventId())));
     }
   }
 

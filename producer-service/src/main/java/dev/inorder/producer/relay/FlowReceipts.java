@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.toSet;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.model.Receipt;
 import dev.inorder.producer.relay.Dispatch.Report;
 import dev.inorder.producer.relay.Leases.Leased;
 import java.util.ArrayList;
@@ -84,19 +84,5 @@ public record FlowReceipts(
 
   long lastSeq() {
     return leased.stream().mapToLong(Leased::seq).max().orElseThrow();
-  }
-
-  /**
-   * How the delivery of claimed events went; of several the last one here counts for their flow.
-   */
-  public enum DeliveryOutcome {
-    /** All of them are accepted. */
-    DELIVERED,
-    /** Some are in flight on Kafka, and the others are accepted. */
-    SENT,
-    /** Something is left, and may be tried again at once. */
-    RETURNED,
-    /** Something failed, and the flow should wait. */
-    DEFERRED
   }
 }

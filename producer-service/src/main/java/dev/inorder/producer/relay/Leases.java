@@ -3,7 +3,6 @@ package dev.inorder.producer.relay;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.relay.FlowReceipts.DeliveryOutcome;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -9,7 +9,7 @@ import dev.inorder.event.Signature;
 import dev.inorder.producer.model.OperatorAction;
 import dev.inorder.producer.model.OperatorAction.Released;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.model.Receipt;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -97,17 +97,17 @@ public interface Outbox {
       List<Receipt> leftOut,
       int accepted,
       List<OutboxEntry> delivered,
-      List<Refused> refused,
+      List<QuarantinedEvent> refused,
       List<OutboxEntry> named) {
 
     /** The flows of which something may have changed. */
     public Set<FlowId> changed() {
-      return Stream.concat(delivered.stream(), refused.stream().map(Refused::entry))
+      return Stream.concat(delivered.stream(), refused.stream().map(QuarantinedEvent::entry))
           .map(OutboxEntry::flowId)
           .collect(toSet());
     }
   }
 
   /** An event that the consumer rejects permanently, with its result code. */
-  record Refused(OutboxEntry entry, ReceiveWord reason) {}
+  record QuarantinedEvent(OutboxEntry entry, ReceiveWord reason) {}
 }

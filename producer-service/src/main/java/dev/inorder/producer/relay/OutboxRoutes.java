@@ -6,15 +6,15 @@ import dev.inorder.event.EventReader;
 import dev.inorder.flowtypes.HttpInterventions;
 import dev.inorder.flowtypes.HttpQueries;
 import dev.inorder.kit.http.Paging;
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.api.ProducerJson;
-import dev.inorder.producer.epoch.RestoreDetector;
+import dev.inorder.producer.continuity.RestoreDetector;
 import dev.inorder.producer.model.OperatorAction;
 import dev.inorder.producer.model.OutboxEntry;
 import dev.inorder.producer.relay.Outbox.Which;
@@ -61,7 +61,8 @@ public record OutboxRoutes(
     }
     var body = ProducerJson.entry(entry);
     recovery
-        .conflictsBefore(entry, recovery.epochForRelay().number())
+        .ruleForRelay()
+        .conflictsBefore(entry)
         .ifPresent(at -> body.put("conflicts_before", Timestamp.of(at)));
     return Response.json(200, body);
   }
@@ -87,8 +88,8 @@ public record OutboxRoutes(
     return Response.json(entry.isSettled() ? 200 : 202, ProducerJson.entry(entry));
   }
 
-  private static Refused notFound(EventId event) {
-    return new Refused(
+  private static RequestRejected notFound(EventId event) {
+    return new RequestRejected(
         ProblemCode.NOT_FOUND.problem(
             "event %s is not in the outbox; if it is archived, GET /outbox?flow_id= lists it, and if it was deleted by retention or erasure, GET /flows/{flow_id} shows its flow's base"
                 .formatted(event)));

@@ -3,11 +3,11 @@ package dev.inorder.producer.relay;
 import dev.inorder.event.SourceId;
 import dev.inorder.flowtypes.JsonRequests;
 import dev.inorder.kit.http.Problem;
-import dev.inorder.kit.http.Problem.Refused;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import dev.inorder.producer.api.ProducerJson;
 import java.util.List;
 import java.util.Set;
@@ -46,7 +46,7 @@ public record PairingRoutes(PairingStore pairings, SourceId source) {
     }
     var pairing = pairings.current();
     if (pairing.statusOf(id) != Pairing.Status.PAIRED) {
-      throw new Refused(
+      throw new RequestRejected(
           new Problem(409, "another_consumer", "Another consumer", pairing.refusal(id)));
     }
   }

@@ -1,8 +1,8 @@
 package dev.inorder.producer.relay;
 
 import dev.inorder.event.Word;
-import dev.inorder.kit.service.SteadyClock.Elapsed;
-import dev.inorder.producer.model.Reader;
+import dev.inorder.kit.service.Elapsed;
+import dev.inorder.producer.continuity.ReaderCopyStore;
 import dev.inorder.producer.relay.Pairing.Candidate;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Row;
@@ -45,7 +45,8 @@ public record PairingStore(Database database, InstantSource clock) {
   public boolean awaitsDisplaced() {
     return current()
         .displaced()
-        .anyMatch(old -> !Elapsed.exceeds(Reader.RETURN_PERIOD, old.seen(), clock.instant()));
+        .anyMatch(
+            old -> !Elapsed.exceeds(ReaderCopyStore.RETURN_PERIOD, old.seen(), clock.instant()));
   }
 
   /** Applies an offer, and returns the state after it. */
@@ -63,7 +64,7 @@ public record PairingStore(Database database, InstantSource clock) {
                 "the consumer at {} has taken over from the one at {}; nothing is deleted for {} minutes, in case that one returns",
                 after.paired().orElseThrow().address(),
                 old.address(),
-                Reader.RETURN_PERIOD.toMinutes()));
+                ReaderCopyStore.RETURN_PERIOD.toMinutes()));
     return after;
   }
 
@@ -101,10 +102,10 @@ public record PairingStore(Database database, InstantSource clock) {
 
   private static Candidate candidate(Row row) {
     return new Candidate(
-        row.text(1),
-        row.text(2),
-        Word.parse(Pairing.Status.class, row.text(3)).orElseThrow(),
-        Duration.ofMillis(row.integer(4)),
-        row.time(5).orElseThrow());
+        row.text("consumer"),
+        row.text("address"),
+        Word.parse(Pairing.Status.class, row.text("status")).orElseThrow(),
+        Duration.ofMillis(row.integer("silence_ms")),
+        row.time("seen_at").orElseThrow());
   }
 }

@@ -3,10 +3,10 @@ package dev.inorder.producer.relay;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import dev.inorder.producer.api.ProducerJson;
-import dev.inorder.producer.epoch.RestoreDetector;
+import dev.inorder.producer.continuity.RestoreDetector;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
@@ -62,8 +62,7 @@ public record ProgressRoutes(
     var kept = ledger.keep(after, told, clock.instant());
     changes.accept(kept);
     if (kept.changes().equals(told)) {
-      oldPeers.check(
-          new OldPeerCheck.Relay(request.address(), capabilities.contains("deletion")), told);
+      oldPeers.check(request.address(), capabilities.contains("deletion"), told);
     }
     var body = ProducerJson.object().put("position", kept.position().text());
     return Response.json(200, kept.position().isRefilling() ? body.put("awaited", true) : body);

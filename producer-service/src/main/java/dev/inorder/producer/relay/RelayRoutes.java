@@ -12,17 +12,17 @@ import dev.inorder.event.SourceId;
 import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.HttpEventBodies;
 import dev.inorder.flowtypes.JsonRequests;
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.api.ProducerJson;
-import dev.inorder.producer.epoch.RestoreDetector;
+import dev.inorder.producer.continuity.RestoreDetector;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.model.Receipt;
 import dev.inorder.producer.relay.Dispatch.Claim;
 import dev.inorder.producer.relay.Dispatch.Report;
 import dev.inorder.producer.relay.Dispatch.ReportResult;
@@ -67,14 +67,14 @@ public record RelayRoutes(
         pairing.fenced(Route.post(Role.RELAY, "/outbox/receipts", this::report)));
   }
 
-  /** A route for relays as a producer without one serves it. */
+  /** Makes a route reject relays, for a producer that has no relay. */
   public static Route switchedOff(Route route) {
     var off =
         ProblemCode.FORBIDDEN.problem(
             "this producer serves only readers, because it is a node or PRODUCER_RELAY is off");
     return route.role() == Role.RELAY
         ? route.onlyAfter(ignored -> {
-          throw new Refused(off);
+          throw new RequestRejected(off);
         })
         : route;
   }
@@ -95,8 +95,8 @@ public record RelayRoutes(
     var body = ProducerJson.object().put("claim", claim.id());
     body.put("lease_ms", claim.lease().toMillis()).put("goes_on", claim.goesOn());
     body.put("source", source.value());
-    long epoch = recovery.epochForRelay().number();
-    claim.mark(epoch).ifPresent(mark -> body.put("mark", mark.toString()));
+    var rule = recovery.ruleForRelay();
+    rule.markOf(claim.entries(), claim.late()).ifPresent(mark -> body.put("mark", mark.toString()));
     var events = body.putArray("events");
     var voided = voidedBy.apply(claim.entries());
     for (var entry : claim.entries()) {
@@ -111,9 +111,7 @@ public record RelayRoutes(
                       : DAMAGED);
       entry.trace().ifPresent(trace -> event.put(TraceParent.NAME, trace.value()));
       entry.times().committedAt().ifPresent(at -> event.put("committed_at", Timestamp.of(at)));
-      recovery
-          .conflictsBefore(entry, epoch)
-          .ifPresent(at -> event.put("conflicts_before", Timestamp.of(at)));
+      rule.conflictsBefore(entry).ifPresent(at -> event.put("conflicts_before", Timestamp.of(at)));
       events.add(event);
     }
     return Response.json(200, body);
@@ -139,7 +137,7 @@ public record RelayRoutes(
     return Response.json(200, body);
   }
 
-  /** Another producer may have events of the same ids, and even with the same in them. */
+  /** Another producer may have identical events, whose receipts would mark these as accepted. */
   public static void requireOwn(Fields fields, SourceId source) {
     if (fields.has("source")) {
       var rule =

@@ -6,10 +6,10 @@ import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Signature;
 import dev.inorder.producer.model.OperatorAction;
-import dev.inorder.producer.model.OperatorAction.Action;
+import dev.inorder.producer.model.OperatorAction.OutboxAction;
 import dev.inorder.producer.model.OperatorAction.Released;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.model.Receipt;
 import dev.inorder.producer.relay.Outbox.StoredReceipts;
 import dev.inorder.producer.store.AcknowledgedTable;
 import dev.inorder.producer.store.OutboxTable;
@@ -124,7 +124,7 @@ public record SqlOutbox(Database database) implements Outbox {
   }
 
   public static Released redeliver(Transaction tx, OutboxEntry entry, Signature by, Instant now) {
-    var released = new Released(entry, by, Action.REDELIVER);
+    var released = new Released(entry, by, OutboxAction.REDELIVER);
     RedeliveryTable.add(tx, released, now);
     QuarantineTable.release(tx, entry.eventId());
     OutboxTable.sendAgain(tx, entry.flowId(), entry.seq(), entry.seq());
@@ -140,7 +140,7 @@ public record SqlOutbox(Database database) implements Outbox {
     var committed = OutboxTable.findAll(tx, receipts.stream().map(Receipt::eventId).toList());
     List<Receipt> leftOut = new ArrayList<>();
     List<OutboxEntry> delivered = new ArrayList<>();
-    List<Refused> refused = new ArrayList<>();
+    List<QuarantinedEvent> refused = new ArrayList<>();
     for (var receipt : receipts) {
       var entry = committed.get(receipt.eventId());
       switch (receipt) {
@@ -154,7 +154,7 @@ public record SqlOutbox(Database database) implements Outbox {
                 && lockUnlessAcknowledged(tx, entry) -> {
           QuarantineTable.add(tx, event, reason, now);
           VoidedTable.removeRivals(tx, entry.flowId(), entry.seq());
-          refused.add(new Refused(entry, reason));
+          refused.add(new QuarantinedEvent(entry, reason));
         }
         case Receipt.Delivered ignored -> leftOut.add(receipt);
         case Receipt.Quarantine ignored -> leftOut.add(receipt);

@@ -6,8 +6,8 @@ import dev.inorder.producer.model.OutboxEntry;
 import dev.inorder.producer.relay.Outbox.Filter;
 import dev.inorder.producer.relay.Outbox.Which;
 import dev.inorder.producer.store.OutboxTable;
-import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Sql;
 import java.util.Comparator;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package dev.inorder.producer.relay;
 
 import dev.inorder.event.FlowId;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.model.Receipt;
 import dev.inorder.producer.relay.Dispatch.Claim;
 import dev.inorder.producer.relay.Dispatch.Report;
 import java.util.ArrayList;

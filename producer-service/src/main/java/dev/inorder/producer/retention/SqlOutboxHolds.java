@@ -6,9 +6,9 @@ import dev.inorder.event.Base;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
 import dev.inorder.event.Standing;
-import dev.inorder.flowtypes.retention.Cut.Hold;
-import dev.inorder.flowtypes.retention.Cut.Prefix;
-import dev.inorder.flowtypes.retention.Cut.StoredStep;
+import dev.inorder.flowtypes.retention.Hold;
+import dev.inorder.flowtypes.retention.Prefix;
+import dev.inorder.flowtypes.retention.StoredStep;
 import dev.inorder.producer.model.Reader;
 import dev.inorder.producer.store.FlowBaseTable;
 import dev.inorder.producer.store.ReaderTable;
@@ -24,19 +24,24 @@ import java.util.function.ToLongFunction;
  * Says which events of the outbox somebody still needs.
  *
  * @param isRestored whether the producer waits for {@code resume}
- * @param isConsumerDisplaced whether the relay's former consumer may return, whose progress is no
- *     longer known
  */
-public record SqlOutboxHolds(boolean hasRelay, boolean isRestored, boolean isConsumerDisplaced) {
+public record SqlOutboxHolds(Relay relay, boolean isRestored) {
+  public enum Relay {
+    OFF,
+    PAIRED,
+    /** The relay's former consumer may return, and its progress is no longer known. */
+    DISPLACED
+  }
+
   /** A consumer that was ahead may have applied other events, until its history is compared. */
   private static final String FLOWS =
       """
       SELECT flow_id, seq, state, amount, history, type, applied,
         (SELECT applied FROM ahead WHERE flow_id = flow.flow_id
-          AND (ahead.history IS NULL OR (SELECT seq FROM erasure WHERE flow_id = flow.flow_id) > 0)),
-        (SELECT seq FROM unsent WHERE flow_id = flow.flow_id ORDER BY seq LIMIT 1),
-        (SELECT seq FROM diverged WHERE flow_id = flow.flow_id),
-        (SELECT seq FROM erasure WHERE flow_id = flow.flow_id)
+          AND (ahead.history IS NULL OR (SELECT seq FROM erasure WHERE flow_id = flow.flow_id) > 0)) AS ahead,
+        (SELECT seq FROM unsent WHERE flow_id = flow.flow_id ORDER BY seq LIMIT 1) AS unsent,
+        (SELECT seq FROM diverged WHERE flow_id = flow.flow_id) AS diverged,
+        (SELECT seq FROM erasure WHERE flow_id = flow.flow_id) AS erasure
       FROM flow WHERE flow_id IN (?)\
       """;
 
@@ -49,21 +54,21 @@ public record SqlOutboxHolds(boolean hasRelay, boolean isRestored, boolean isCon
   /** A flow, and up to which seq the relay's consumer has both accepted and applied it. */
   private record Found(Base now, long relayed, boolean isDiverged, long keptFrom) {
     static Found read(Row row) {
-      long applied = Math.max(row.integer(7), row.integer(8));
-      long unsent = row.integer(9);
-      long erasure = row.integer(11);
+      long applied = Math.max(row.integer("applied"), row.integer("ahead"));
+      long unsent = row.integer("unsent");
+      long erasure = row.integer("erasure");
       var now =
           new Base(
-              new FlowId(row.text(1)),
-              row.optionalText(6),
-              row.integer(2),
-              new Standing(row.text(3), row.integer(4)),
-              History.of(row.optionalText(5)),
+              new FlowId(row.text("flow_id")),
+              row.optionalText("type"),
+              row.integer("seq"),
+              new Standing(row.text("state"), row.integer("amount")),
+              History.of(row.optionalText("history")),
               erasure > 0);
       return new Found(
           now,
           unsent > 0 ? Math.min(applied, unsent - 1) : applied,
-          row.integer(10) > 0,
+          row.integer("diverged") > 0,
           erasure > 0 ? erasure : Long.MAX_VALUE);
     }
   }
@@ -100,22 +105,23 @@ public record SqlOutboxHolds(boolean hasRelay, boolean isRestored, boolean isCon
             ? Map.of()
             : view.map(
                 BEHIND, row -> List.of(row.text(1), row.text(2)), row -> row.integer(3), ids);
-    boolean isUnread = !hasRelay && readers.isEmpty() && !view.exists(HAD_READER);
+    boolean isUnread = relay == Relay.OFF && readers.isEmpty() && !view.exists(HAD_READER);
     var reading = new ReaderHolds(readers, behind);
     Map<FlowId, Prefix> prefixes = new HashMap<>();
     for (var flow : view.list(FLOWS, Found::read, ids)) {
       var base = Optional.ofNullable(bases.get(flow.now.flowId()));
-      // A base that was put back into the outbox has its number from the event that it stands for.
+      // A refill puts a base into the outbox at a new position. Readers are compared with the
+      // number of the deleted event that it stands for, or they would hold it back for no reason.
       ToLongFunction<StoredStep> number =
           step ->
               base.filter(stored -> stored.base().seq() == step.seq())
-                  .map(FlowBaseTable.Stored::number)
+                  .map(FlowBaseTable.NumberedBase::number)
                   .orElse(step.number());
       prefixes.put(
           flow.now.flowId(),
           new Prefix(
               flow.now,
-              base.map(FlowBaseTable.Stored::base),
+              base.map(FlowBaseTable.NumberedBase::base),
               flow.keptFrom,
               step ->
                   ofRelay(flow, step)
@@ -140,13 +146,13 @@ public record SqlOutboxHolds(boolean hasRelay, boolean isRestored, boolean isCon
     if (isRestored) {
       return Optional.of(Hold.By.RESTORED.hold());
     }
-    if (!hasRelay && flow.now.type().isPresent()) {
+    if (relay == Relay.OFF && flow.now.type().isPresent()) {
       return Optional.empty();
     }
     if (flow.isDiverged) {
       return Optional.of(Hold.By.DIVERGED.hold());
     }
-    return step.seq() > flow.relayed || isConsumerDisplaced
+    return step.seq() > flow.relayed || relay == Relay.DISPLACED
         ? Optional.of(Hold.By.RELAY.hold())
         : Optional.empty();
   }

@@ -2,19 +2,19 @@ package dev.inorder.producer.retention;
 
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.retention.Cut;
-import dev.inorder.flowtypes.retention.Cut.Prefix;
-import dev.inorder.flowtypes.retention.Cut.StoredStep;
 import dev.inorder.flowtypes.retention.DeletionStore.ScanPosition;
-import dev.inorder.flowtypes.retention.DeletionStore.SqlLedger;
 import dev.inorder.flowtypes.retention.ErasureTable;
+import dev.inorder.flowtypes.retention.Prefix;
 import dev.inorder.flowtypes.retention.SqlCuts;
+import dev.inorder.flowtypes.retention.SqlLedger;
+import dev.inorder.flowtypes.retention.StoredStep;
 import dev.inorder.producer.feed.postgres.SharedNumbering;
 import dev.inorder.producer.store.AheadTable;
 import dev.inorder.producer.store.FlowBaseTable;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect;
-import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Sql;
 import dev.inorder.storage.Transaction;
 import java.time.InstantSource;
 import java.util.List;
@@ -164,7 +164,7 @@ public record SqlOutboxLedger(Database database, InstantSource clock, SqlOutboxH
     DELETE.forEach(sql -> tx.changeEach(sql, ranges));
     SqlCuts.deleteArchived(tx, cuts, SEQ_IN_PACKED_STEP);
     FlowBaseTable.put(tx, cuts);
-    if (!holds.hasRelay()) {
+    if (holds.relay() == SqlOutboxHolds.Relay.OFF) {
       tx.defer(REFILL_LATER);
     }
     if (tx.dialect() == Dialect.POSTGRES) {

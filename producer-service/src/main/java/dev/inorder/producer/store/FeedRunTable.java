@@ -2,10 +2,9 @@ package dev.inorder.producer.store;
 
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.StorageUnavailable;
-import dev.inorder.producer.model.FeedCursor;
-import dev.inorder.producer.model.FeedCursor.FeedPoint;
-import dev.inorder.storage.Dialect.Sql;
+import dev.inorder.producer.model.FeedPoint;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Sql;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -123,11 +122,9 @@ public final class FeedRunTable {
             .or(() -> slots(view, number, number).stream().findFirst())
             .flatMap(slot ->
                 slot.token.isEmpty()
-                    ? view.find(COMMITTED_AT, row -> row.time(1), slot.position)
-                        .flatMap(time -> time)
-                        .map(time -> "at " + time.toEpochMilli())
+                    ? committedAt(view, slot).map(time -> "at " + time.toEpochMilli())
                     : Optional.of(slot.token));
-    return new FeedPoint(number, check.map(FeedCursor::hash).orElse(FeedPoint.UNCHECKED));
+    return new FeedPoint(number, check.map(FeedPoint::hash).orElse(FeedPoint.UNCHECKED));
   }
 
   /**
@@ -164,8 +161,11 @@ public final class FeedRunTable {
   private static Optional<Instant> committedAt(Snapshot view, long number) {
     return slots(view, number, number).stream()
         .findFirst()
-        .flatMap(slot -> view.find(COMMITTED_AT, row -> row.time(1), slot.position))
-        .flatMap(time -> time);
+        .flatMap(slot -> committedAt(view, slot));
+  }
+
+  private static Optional<Instant> committedAt(Snapshot view, Slot slot) {
+    return view.find(COMMITTED_AT, row -> row.time(1), slot.position).flatMap(time -> time);
   }
 
   /** The last of the first numbers whose event was committed by a time. */

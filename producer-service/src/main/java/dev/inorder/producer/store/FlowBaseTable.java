@@ -7,9 +7,9 @@ import dev.inorder.event.Standing;
 import dev.inorder.flowtypes.retention.Cut;
 import dev.inorder.producer.model.OutboxEntry;
 import dev.inorder.storage.Dialect;
-import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Sql;
 import dev.inorder.storage.Transaction;
 import java.util.List;
 import java.util.Map;
@@ -75,13 +75,13 @@ public final class FlowBaseTable {
   private FlowBaseTable() {}
 
   /** A base, with the position and the feed's number of the last event that it stands for. */
-  public record Stored(Base base, long position, long number) {}
+  public record NumberedBase(Base base, long position, long number) {}
 
-  public static Optional<Stored> find(Snapshot view, FlowId flow) {
+  public static Optional<NumberedBase> find(Snapshot view, FlowId flow) {
     return findAll(view, List.of(flow)).values().stream().findFirst();
   }
 
-  public static Map<FlowId, Stored> findAll(Snapshot view, List<FlowId> flows) {
+  public static Map<FlowId, NumberedBase> findAll(Snapshot view, List<FlowId> flows) {
     return view.map(
         FIND_ALL,
         row -> new FlowId(row.text(1)),
@@ -90,7 +90,7 @@ public final class FlowBaseTable {
   }
 
   /** The first bases after one number of the feed and up to another. */
-  public static List<Stored> inFeed(Snapshot view, long after, long last, int limit) {
+  public static List<NumberedBase> inFeed(Snapshot view, long after, long last, int limit) {
     return view.list(IN_FEED, FlowBaseTable::stored, after, last, limit);
   }
 
@@ -100,7 +100,7 @@ public final class FlowBaseTable {
    */
   public static Optional<Long> covering(Snapshot view, FlowId flow, long seq) {
     return find(view, flow)
-        .map(Stored::base)
+        .map(NumberedBase::base)
         .filter(base -> base.seq() >= seq)
         .or(() ->
             OutboxTable.findStep(
@@ -158,10 +158,10 @@ public final class FlowBaseTable {
         cut.storedHistory());
   }
 
-  private static Stored stored(Row row) {
+  private static NumberedBase stored(Row row) {
     boolean isErased = row.integer(9) > 0;
     var history = History.of(row.optionalText(8).filter(ignored -> !isErased));
-    return new Stored(
+    return new NumberedBase(
         new Base(
             new FlowId(row.text(1)),
             row.optionalText(6),

@@ -6,9 +6,9 @@ import dev.inorder.event.ReceiveWord;
 import dev.inorder.flowtypes.StoredTime;
 import dev.inorder.producer.model.FlowReport.Quarantined;
 import dev.inorder.producer.model.OperatorAction;
-import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Sql;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class QuarantineTable {
   private static final String RELEASE = "UPDATE quarantine SET holds = 0 WHERE event_id = ?";
   private static final String REMOVE = "DELETE FROM quarantine WHERE event_id IN (?)";
   private static final String SELECT =
-      "SELECT event_id, seq, reason, since, coalesce(last_at, since), refusals FROM quarantine";
+      "SELECT event_id, seq, reason, since, coalesce(last_at, since) AS last_at, refusals FROM quarantine";
   private static final String FIND = SELECT + " WHERE holds = 1 AND event_id = ?";
   private static final String FIND_FIRST_OF_FLOW =
       SELECT + " WHERE holds = 1 AND flow_id = ? ORDER BY seq LIMIT 1";
@@ -61,7 +61,10 @@ public final class QuarantineTable {
         MATCHING,
         row ->
             new OperatorAction.Retried(
-                new EventId(row.text(1)), new FlowId(row.text(2)), row.integer(3), row.text(4)),
+                new EventId(row.text("event_id")),
+                new FlowId(row.text("flow_id")),
+                row.integer("seq"),
+                row.text("reason")),
         filter.after().map(EventId::value).orElse(""),
         filter.reason().map(ReceiveWord::word),
         filter.flowPrefix(),
@@ -98,11 +101,11 @@ public final class QuarantineTable {
 
   private static Quarantined quarantined(Row row) {
     return new Quarantined(
-        new EventId(row.text(1)),
-        row.integer(2),
-        row.text(3),
-        StoredTime.parse(row.text(4)),
-        StoredTime.parse(row.text(5)),
-        row.integer(6));
+        new EventId(row.text("event_id")),
+        row.integer("seq"),
+        row.text("reason"),
+        StoredTime.parse(row.text("since")),
+        StoredTime.parse(row.text("last_at")),
+        row.integer("refusals"));
   }
 }

@@ -70,7 +70,7 @@ public final class ReaderFlowTable {
   }
 
   public static Map<FlowId, BehindFlow> inRange(
-      Snapshot view, String reader, ReaderReport.Part part, int limit) {
+      Snapshot view, String reader, ReaderReport.ReportRange part, int limit) {
     return byFlow(view, IN_RANGE, reader, after(part), through(part), limit);
   }
 
@@ -85,7 +85,7 @@ public final class ReaderFlowTable {
         : view.map(TYPES, row -> new FlowId(row.text(1)), row -> row.text(2), ids(flows));
   }
 
-  public static void removeRange(Transaction tx, String reader, ReaderReport.Part part) {
+  public static void removeRange(Transaction tx, String reader, ReaderReport.ReportRange part) {
     tx.change(REMOVE_RANGE, reader, after(part), through(part));
   }
 
@@ -95,7 +95,7 @@ public final class ReaderFlowTable {
 
   /** By reader. */
   static Map<String, BehindFlow> ofFlow(Snapshot view, FlowId flow) {
-    return view.map(OF_FLOW, row -> row.text(10), ReaderFlowTable::behind, flow.value());
+    return view.map(OF_FLOW, row -> row.text("reader"), ReaderFlowTable::behind, flow.value());
   }
 
   public static List<BehindFlow> stalled(Snapshot view, String reader, int limit) {
@@ -158,31 +158,31 @@ public final class ReaderFlowTable {
   }
 
   private static Map<FlowId, BehindFlow> byFlow(Snapshot view, String sql, Object... values) {
-    return view.map(sql, row -> new FlowId(row.text(1)), ReaderFlowTable::behind, values);
+    return view.map(sql, row -> new FlowId(row.text("flow_id")), ReaderFlowTable::behind, values);
   }
 
   private static List<String> ids(List<FlowId> flows) {
     return flows.stream().map(FlowId::value).toList();
   }
 
-  private static String after(ReaderReport.Part part) {
+  private static String after(ReaderReport.ReportRange part) {
     return part.after().map(FlowId::value).orElse("");
   }
 
-  private static String through(ReaderReport.Part part) {
+  private static String through(ReaderReport.ReportRange part) {
     return part.through().map(FlowId::value).orElse(END);
   }
 
   private static BehindFlow behind(Row row) {
     return new BehindFlow(
-        new FlowId(row.text(1)),
-        row.integer(2),
-        row.integer(3),
-        row.integer(4),
-        Word.parse(BehindFlow.Cause.class, row.text(5)).orElse(BehindFlow.Cause.PARKED),
-        row.text(6),
-        row.optionalText(7).map(EventId::new),
-        row.optionalText(8),
-        row.time(9).orElseThrow());
+        new FlowId(row.text("flow_id")),
+        row.integer("seq"),
+        row.integer("accepted"),
+        row.integer("applied"),
+        Word.parse(BehindFlow.Cause.class, row.text("cause")).orElse(BehindFlow.Cause.PARKED),
+        row.text("reason"),
+        row.optionalText("event_id").map(EventId::new),
+        row.optionalText("detail"),
+        row.time("since").orElseThrow());
   }
 }

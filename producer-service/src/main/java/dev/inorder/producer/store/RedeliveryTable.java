@@ -66,7 +66,7 @@ public final class RedeliveryTable {
         new FlowId(row.text(3)),
         new EventId(row.text(4)),
         new Signature(row.text(5), row.text(6)),
-        Word.parse(OperatorAction.Action.class, row.text(7))
+        Word.parse(OperatorAction.OutboxAction.class, row.text(7))
             .map(Word.class::cast)
             .orElse(() -> ERASE));
   }

@@ -4,28 +4,21 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.FlowShape;
 import dev.inorder.event.Ledger;
 import dev.inorder.event.Progress;
-import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.flowtypes.FlowTypeTable;
 import dev.inorder.flowtypes.Violations;
-import dev.inorder.flowtypes.retention.Cut.Hold;
 import dev.inorder.flowtypes.retention.DeletionStore.Erasure;
 import dev.inorder.flowtypes.retention.ErasureTable;
+import dev.inorder.flowtypes.retention.Hold;
 import dev.inorder.producer.model.Flow;
 import dev.inorder.producer.model.FlowReport;
 import dev.inorder.producer.model.FlowReport.DeletedHistory;
 import dev.inorder.producer.model.FlowSituation;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.Reader;
-import dev.inorder.producer.model.Reader.ReaderProgress;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.types.FlowType;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Reads how far a flow has come, from all tables that know something about it. */
 public final class SqlFlowReports {
@@ -65,12 +58,10 @@ public final class SqlFlowReports {
 
   public static FlowReport report(Snapshot view, FlowTypeTable types, Flow stored) {
     // A due time outlives a timeout that is removed from the definition.
-    var flow =
-        stored.withDueAt(
-            stored
-                .dueAt()
-                .filter(ignored ->
-                    types.find(view, stored.type()).flatMap(stored::timeoutIn).isPresent()));
+    boolean isTimed =
+        stored.dueAt().isPresent()
+            && types.find(view, stored.type()).flatMap(stored::timeoutIn).isPresent();
+    var flow = isTimed ? stored : stored.withDueAt(Optional.empty());
     long accepted =
         OutboxTable.firstToSend(view, flow.id()).map(first -> first - 1).orElse(flow.seq());
     long ahead = AheadTable.applied(view, flow.id());
@@ -105,7 +96,7 @@ public final class SqlFlowReports {
     }
     var erasure = ErasureTable.find(view, flow);
     return new DeletedHistory(
-        FlowBaseTable.find(view, flow).map(FlowBaseTable.Stored::base),
+        FlowBaseTable.find(view, flow).map(FlowBaseTable.NumberedBase::base),
         erasure.map(Erasure::seq),
         erasure.map(own -> holds(view, report, own)).orElse(List.of()));
   }
@@ -124,86 +115,5 @@ public final class SqlFlowReports {
       holds.add(Hold.By.PRODUCER.hold());
     }
     return holds;
-  }
-
-  /** Derives each reader's progress in one flow from its high-water mark and its list of flows. */
-  public static final class SqlReaderProgress {
-    private final Snapshot view;
-    private final Flow flow;
-    private final Map<Long, Long> numbers = new HashMap<>();
-
-    private SqlReaderProgress(Snapshot view, Flow flow) {
-      this.view = view;
-      this.flow = flow;
-    }
-
-    /**
-     * Of the readers that read the flow: their filter matches, and it has an event after their
-     * start.
-     */
-    public static List<ReaderProgress> of(Snapshot view, Flow flow) {
-      return flow.type()
-          .map(type ->
-              new SqlReaderProgress(view, flow)
-                  .among(
-                      ReaderTable.all(view).stream()
-                          .filter(reader -> reader.filter().matches(type))))
-          .orElse(List.of());
-    }
-
-    /**
-     * Of every database that may have the flow's payloads, including copies and readers that have
-     * dropped its type.
-     */
-    static List<ReaderProgress> ofErasure(Snapshot view, Flow flow) {
-      return new SqlReaderProgress(view, flow)
-          .among(
-              ReaderTable.allWithCopies(view).stream()
-                  .filter(reader -> flow.type().filter(reader.pastTypes()::matches).isPresent()));
-    }
-
-    private List<ReaderProgress> among(Stream<Reader> candidates) {
-      var readers =
-          candidates.filter(reader -> numberOf(flow.seq()) > reader.start().number()).toList();
-      if (readers.isEmpty()) {
-        return List.of();
-      }
-      var behind = ReaderFlowTable.ofFlow(view, flow.id());
-      var decisions = ReaderFlowTable.decisions(view, flow.id());
-      return readers.stream()
-          .map(
-              reader -> progress(reader, Optional.ofNullable(behind.get(reader.name())), decisions))
-          .toList();
-    }
-
-    private ReaderProgress progress(
-        Reader reader, Optional<BehindFlow> behind, List<ReaderFlowTable.Decided> decisions) {
-      long seq =
-          FeedRunTable.last(flow.seq(), each -> numberOf(each) <= reader.progress().proven());
-      // A reader that started midway has none of the flow until it has met a later event.
-      long read = seq > 0 && numberOf(seq) > reader.start().number() ? seq : 0;
-      long accepted = Math.min(read, behind.map(BehindFlow::accepted).orElse(read));
-      long applied = Math.min(accepted, behind.map(BehindFlow::applied).orElse(read));
-      Function<String, List<Long>> seqs =
-          act ->
-              decisions.stream()
-                  .filter(each -> each.reader().equals(reader.name()) && each.act().equals(act))
-                  .map(ReaderFlowTable.Decided::seq)
-                  .toList();
-      return new ReaderProgress(
-          reader.name(),
-          accepted,
-          applied,
-          behind.filter(BehindFlow::isStalled),
-          seqs.apply(ReaderProgress.VOID),
-          seqs.apply(ReaderProgress.ACKNOWLEDGE));
-    }
-
-    /** No reader counts as having an event whose row was manually deleted. */
-    private long numberOf(long seq) {
-      long number =
-          numbers.computeIfAbsent(seq, ignored -> FeedRunTable.numberOf(view, flow.id(), seq));
-      return number == 0 ? Long.MAX_VALUE : number;
-    }
   }
 }

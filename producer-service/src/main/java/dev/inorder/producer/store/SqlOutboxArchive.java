@@ -57,7 +57,7 @@ public final class SqlOutboxArchive {
 
   private static final String FIND_BODIES =
       """
-      SELECT event_id, flow_id, seq, octet_length(body), body FROM builtin_archived
+      SELECT event_id, flow_id, seq, octet_length(body) AS bytes, body FROM builtin_archived
       WHERE flow_id IN (?)
       AND event_id IN (?)\
       """;

@@ -23,7 +23,7 @@ public record SqlRecordedEvent(
   /** The built-in archive first: since then another flow may have used the id. */
   private static final String FIND =
       """
-      SELECT event_id, flow_id, seq, octet_length(body), body
+      SELECT event_id, flow_id, seq, octet_length(body) AS bytes, body
       FROM builtin_archived WHERE flow_id = ?2 AND event_id = ?1
       UNION ALL
       SELECT event_id, flow_id, seq, octet_length(body),
@@ -48,8 +48,8 @@ public record SqlRecordedEvent(
 
   private static final String FIND_ALL =
       """
-      SELECT event_id, flow_id, seq, octet_length(body),
-        CASE WHEN octet_length(body) <= ?2 THEN body END
+      SELECT event_id, flow_id, seq, octet_length(body) AS bytes,
+        CASE WHEN octet_length(body) <= ?2 THEN body END AS body
       FROM outbox WHERE event_id IN (?1)
       UNION ALL
       SELECT event_id, flow_id, seq, octet_length(body),
@@ -62,9 +62,9 @@ public record SqlRecordedEvent(
 
   /** The event with the requested id, unless it is an archived one of another built-in flow. */
   public static Optional<SqlRecordedEvent> find(Snapshot view, Event requested) {
-    return view.find(
-            MAY_EXIST, ignored -> true, requested.eventId().value(), requested.flowId().value())
-        .flatMap(ignored -> load(view, requested, requested.bytes() + SEQ_DIGITS));
+    return view.exists(MAY_EXIST, requested.eventId().value(), requested.flowId().value())
+        ? load(view, requested, requested.bytes() + SEQ_DIGITS)
+        : Optional.empty();
   }
 
   private static Optional<SqlRecordedEvent> load(Snapshot view, Event requested, long bytes) {
@@ -113,13 +113,13 @@ public record SqlRecordedEvent(
   }
 
   public static SqlRecordedEvent read(Row row) {
-    var body = row.optionalText(5);
+    var body = row.optionalText("body");
     var event = body.flatMap(StoredBody::parse);
     return new SqlRecordedEvent(
-        new EventId(row.text(1)),
-        new FlowId(row.text(2)),
-        row.integer(3),
-        row.integer(4),
+        new EventId(row.text("event_id")),
+        new FlowId(row.text("flow_id")),
+        row.integer("seq"),
+        row.integer("bytes"),
         event,
         body.isPresent() && event.isEmpty());
   }

@@ -3,10 +3,10 @@ package dev.inorder.producer.store;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.StoredTime;
-import dev.inorder.producer.model.ConsumerChanges.Stall;
-import dev.inorder.storage.Dialect.Sql;
+import dev.inorder.producer.model.Stall;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Sql;
 import dev.inorder.storage.Transaction;
 import java.util.List;
 import java.util.Map;
@@ -55,10 +55,10 @@ public final class StallTable {
   }
 
   private static Stall stall(Row row) {
-    long seq = row.integer(1);
-    var since = StoredTime.parse(row.text(2));
-    return row.optionalText(4)
-        .<Stall>map(event -> new Stall.Blocked(seq, since, new EventId(event), row.text(5)))
-        .orElseGet(() -> new Stall.Gap(seq, since, row.flag(3)));
+    long seq = row.integer("seq");
+    var since = StoredTime.parse(row.text("since"));
+    return row.optionalText("event_id")
+        .<Stall>map(event -> new Stall.Blocked(seq, since, new EventId(event), row.text("reason")))
+        .orElseGet(() -> new Stall.Gap(seq, since, row.flag("lost")));
   }
 }

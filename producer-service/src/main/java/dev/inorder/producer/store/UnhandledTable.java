@@ -3,7 +3,7 @@ package dev.inorder.producer.store;
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.StoredTime;
 import dev.inorder.flowtypes.retention.ErasureTable;
-import dev.inorder.producer.model.ConsumerChanges.UnhandledEvent;
+import dev.inorder.producer.model.UnhandledEvent;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
@@ -50,10 +50,10 @@ public final class UnhandledTable {
 
   private static UnhandledEvent unhandled(Row row) {
     return new UnhandledEvent(
-        row.integer(1),
-        row.text(2),
-        UnhandledEvent.Cause.of(row.text(3)),
-        StoredTime.parse(row.text(4)),
-        row.optionalText(5));
+        row.integer("seq"),
+        row.text("subscription"),
+        UnhandledEvent.Cause.of(row.text("cause")),
+        StoredTime.parse(row.text("since")),
+        row.optionalText("reason"));
   }
 }

@@ -1,6 +1,6 @@
 package dev.inorder.producer.timeout;
 
-import dev.inorder.kit.service.SteadyClock.Elapsed;
+import dev.inorder.kit.service.Elapsed;
 import dev.inorder.producer.append.Backlog;
 import dev.inorder.producer.model.AdvanceOutcome;
 import dev.inorder.producer.model.AdvanceOutcome.Committed;

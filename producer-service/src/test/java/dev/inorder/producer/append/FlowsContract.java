@@ -26,7 +26,7 @@ import dev.inorder.producer.model.Flow;
 import dev.inorder.producer.model.FlowReport;
 import dev.inorder.producer.model.FlowReport.Quarantined;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.model.Receipt;
 import dev.inorder.producer.relay.Outbox;
 import dev.inorder.producer.relay.Outbox.Filter;
 import dev.inorder.producer.relay.Outbox.Which;

@@ -7,7 +7,7 @@ import dev.inorder.event.History;
 import dev.inorder.producer.model.Flow;
 import dev.inorder.producer.model.FlowReport;
 import dev.inorder.producer.model.FlowReport.DeletedHistory;
-import dev.inorder.producer.model.Reader.ReaderProgress;
+import dev.inorder.producer.model.ReaderProgress;
 import dev.inorder.types.FlowType;
 import java.util.List;
 import java.util.Optional;

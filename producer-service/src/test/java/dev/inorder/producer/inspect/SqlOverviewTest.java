@@ -18,9 +18,9 @@ import dev.inorder.producer.inspect.Overview.Totals;
 import dev.inorder.producer.model.AdvanceOutcome.Committed;
 import dev.inorder.producer.model.ConsumerChanges;
 import dev.inorder.producer.model.ConsumerChanges.AppliedPrefix;
-import dev.inorder.producer.model.ConsumerChanges.Stall;
 import dev.inorder.producer.model.FlowSituation;
-import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.model.Receipt;
+import dev.inorder.producer.model.Stall;
 import dev.inorder.producer.relay.ProgressStore;
 import dev.inorder.producer.relay.SqlOutbox;
 import dev.inorder.storage.Database;
@@ -191,7 +191,17 @@ class SqlOverviewTest {
     Map<FlowId, AppliedPrefix> far = new HashMap<>();
     applied.forEach((flow, seq) -> far.put(flow, new AppliedPrefix(seq, History.UNKNOWN)));
     return new ConsumerChanges(
-        far, stalls, false, "1", false, Optional.empty(), true, List.of(), Optional.empty());
+        far,
+        stalls,
+        false,
+        "1",
+        false,
+        Optional.empty(),
+        true,
+        List.of(),
+        Optional.empty(),
+        false,
+        Optional.empty());
   }
 
   private void commit(String flow, int steps) {

@@ -3,9 +3,6 @@ package dev.inorder.producer.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.event.FlowId;
-import dev.inorder.producer.model.FeedCursor.FeedPoint;
-import dev.inorder.producer.model.Reader.TypeFilter;
-import dev.inorder.producer.model.ReaderReport.ReportReceipt;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -60,33 +57,21 @@ class ReportReceiptTest {
     assertThat(record(first.progress(0), 15, last).proven()).isZero();
   }
 
-  private static ReaderReport.Part part(
+  private static ReaderReport.ReportRange part(
       String after, String through, Optional<ReportReceipt> last) {
-    return new ReaderReport.Part(
+    return new ReaderReport.ReportRange(
         FlowId.parse(after), FlowId.parse(through), last, false, List.of());
   }
 
-  private static ReaderReport.Part withAllNew(ReaderReport.Part part) {
-    return new ReaderReport.Part(part.after(), part.through(), part.receipt(), true, List.of());
+  private static ReaderReport.ReportRange withAllNew(ReaderReport.ReportRange part) {
+    return new ReaderReport.ReportRange(
+        part.after(), part.through(), part.receipt(), true, List.of());
   }
 
-  private static ReportReceipt record(Reader.Progress stored, long cursor, ReaderReport.Part part) {
-    var report = new ReaderReport(List.of(), false, 0, List.of(), Optional.of(part));
+  private static ReportReceipt record(
+      Reader.Progress stored, long cursor, ReaderReport.ReportRange part) {
     var contact =
-        new Reader.Contact(
-            "mail",
-            TypeFilter.parse(""),
-            Optional.empty(),
-            cursor,
-            true,
-            new FeedPoint(cursor, ""),
-            report,
-            NOW,
-            Optional.empty(),
-            Optional.empty(),
-            TypeFilter.parse(""),
-            false,
-            false);
+        new Reader.Contact(cursor, true, new FeedPoint(cursor, ""), TypeFilter.parse(""), NOW);
     return ReportReceipt.of(stored, contact, part);
   }
 }

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.event.Digest;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.model.Receipt;
 import dev.inorder.producer.relay.Dispatch.Report;
 import dev.inorder.producer.relay.DispatchPolicy.Accepted;
 import dev.inorder.producer.relay.DispatchPolicy.BackingOff;
@@ -19,7 +19,6 @@ import dev.inorder.producer.relay.DispatchPolicy.Outcome;
 import dev.inorder.producer.relay.DispatchPolicy.Ready;
 import dev.inorder.producer.relay.DispatchPolicy.RetryCounts;
 import dev.inorder.producer.relay.DispatchPolicy.Unchanged;
-import dev.inorder.producer.relay.FlowReceipts.DeliveryOutcome;
 import dev.inorder.producer.relay.Leases.Leased;
 import java.time.Instant;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.inorder.event.Signature;
 import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.producer.HandClock;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.model.Receipt;
 import dev.inorder.producer.relay.Dispatch.Claim;
 import dev.inorder.producer.relay.Dispatch.Report;
 import java.time.Duration;

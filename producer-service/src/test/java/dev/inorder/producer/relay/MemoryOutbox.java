@@ -5,13 +5,12 @@ import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Signature;
 import dev.inorder.kit.database.StorageUnavailable;
-import dev.inorder.kit.http.Problem.Refused;
 import dev.inorder.producer.model.FlowReport.Quarantined;
 import dev.inorder.producer.model.OperatorAction;
-import dev.inorder.producer.model.OperatorAction.Action;
+import dev.inorder.producer.model.OperatorAction.OutboxAction;
 import dev.inorder.producer.model.OperatorAction.Released;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.model.Receipt;
 import dev.inorder.producer.relay.Outbox.StoredReceipts;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -133,7 +132,7 @@ public final class MemoryOutbox implements Outbox {
             .flatMap(id -> find(id).stream())
             .toList();
     List<OutboxEntry> delivered = new ArrayList<>();
-    List<Refused> refused = new ArrayList<>();
+    List<QuarantinedEvent> refused = new ArrayList<>();
     List<Receipt> leftOut = new ArrayList<>();
     for (var receipt : receipts) {
       var entry = find(receipt.eventId());
@@ -142,7 +141,7 @@ public final class MemoryOutbox implements Outbox {
       } else if (receipt instanceof Receipt.Delivered) {
         delivered.add(entry.orElseThrow());
       } else if (receipt instanceof Receipt.Quarantine(var eventId, var reason)) {
-        refused.add(new Refused(entry.orElseThrow(), reason));
+        refused.add(new QuarantinedEvent(entry.orElseThrow(), reason));
       }
     }
     return new StoredReceipts(
@@ -156,8 +155,8 @@ public final class MemoryOutbox implements Outbox {
           replace(entry, false, Optional.empty());
           redeliveries.addFirst(
               new OperatorAction(
-                  redeliveries.size() + 1, now, entry.flowId(), event, by, Action.REDELIVER));
-          return new Released(entry, by, Action.REDELIVER);
+                  redeliveries.size() + 1, now, entry.flowId(), event, by, OutboxAction.REDELIVER));
+          return new Released(entry, by, OutboxAction.REDELIVER);
         });
   }
 

@@ -12,7 +12,7 @@ import dev.inorder.event.Signature;
 import dev.inorder.producer.model.FlowReport.Quarantined;
 import dev.inorder.producer.model.OperatorAction;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.model.Receipt;
 import dev.inorder.producer.relay.Outbox.Filter;
 import dev.inorder.producer.relay.Outbox.Which;
 import java.time.Instant;
@@ -197,13 +197,13 @@ public abstract class OutboxContract {
     List.of(a1, b1, a2).forEach(event -> outbox().redeliver(event.eventId(), anna, NOW));
     var third =
         new OperatorAction(
-            3, NOW, a2.flowId(), a2.eventId(), anna, OperatorAction.Action.REDELIVER);
+            3, NOW, a2.flowId(), a2.eventId(), anna, OperatorAction.OutboxAction.REDELIVER);
     var second =
         new OperatorAction(
-            2, NOW, b1.flowId(), b1.eventId(), anna, OperatorAction.Action.REDELIVER);
+            2, NOW, b1.flowId(), b1.eventId(), anna, OperatorAction.OutboxAction.REDELIVER);
     var first =
         new OperatorAction(
-            1, NOW, a1.flowId(), a1.eventId(), anna, OperatorAction.Action.REDELIVER);
+            1, NOW, a1.flowId(), a1.eventId(), anna, OperatorAction.OutboxAction.REDELIVER);
     assertThat(outbox().redeliveries(Optional.empty(), Long.MAX_VALUE, 2))
         .containsExactly(third, second);
     assertThat(outbox().redeliveries(Optional.of(a1.flowId()), 3, MANY)).containsExactly(first);

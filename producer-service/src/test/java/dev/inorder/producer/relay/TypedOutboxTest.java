@@ -14,19 +14,19 @@ import dev.inorder.event.Mark;
 import dev.inorder.event.Signature;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.flowtypes.SqlFlowTypes;
-import dev.inorder.flowtypes.retention.Cut.Hold;
-import dev.inorder.flowtypes.retention.Cut.StoredStep;
+import dev.inorder.flowtypes.retention.Hold;
+import dev.inorder.flowtypes.retention.StoredStep;
 import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.producer.StoreFolder;
 import dev.inorder.producer.append.Flows;
-import dev.inorder.producer.epoch.EpochStore;
+import dev.inorder.producer.continuity.EpochStore;
 import dev.inorder.producer.model.Advance;
 import dev.inorder.producer.model.AdvanceOutcome.Committed;
 import dev.inorder.producer.model.AdvanceOutcome.Conflict;
 import dev.inorder.producer.model.AdvanceOutcome.Existing;
 import dev.inorder.producer.model.ConsumerChanges;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.model.Receipt;
 import dev.inorder.producer.retention.SqlOutboxHolds;
 import dev.inorder.producer.retention.SqlOutboxLedger;
 import dev.inorder.producer.store.SqlOutboxArchive;
@@ -185,7 +185,9 @@ class TypedOutboxTest {
   }
 
   private Optional<Hold.By> holdOfFirstEvent(FlowId flow) {
-    var ledger = new SqlOutboxLedger(database, CLOCK, new SqlOutboxHolds(true, false, false));
+    var ledger =
+        new SqlOutboxLedger(
+            database, CLOCK, new SqlOutboxHolds(SqlOutboxHolds.Relay.PAIRED, false));
     var numbered = new StoredStep(1, 1, 1, flow, 1, CLOCK.instant(), 0);
     var prefixes = database.read(view -> ledger.prefixes(view, List.of(flow)));
     return Objects.requireNonNull(prefixes.get(flow)).hold().apply(numbered).map(Hold::by);
@@ -213,6 +215,8 @@ class TypedOutboxTest {
                 Optional.empty(),
                 true,
                 List.of(),
+                Optional.empty(),
+                false,
                 Optional.empty()));
     assertThat(kept.diverged()).containsExactly(FLOW);
   }
@@ -230,6 +234,8 @@ class TypedOutboxTest {
                 Optional.empty(),
                 true,
                 List.of(),
+                Optional.empty(),
+                false,
                 Optional.empty()));
     List<Integer> resent = new ArrayList<>(List.of(kept.lostEvents()));
     while (kept.position().isRefilling()) {
@@ -258,6 +264,8 @@ class TypedOutboxTest {
             Optional.empty(),
             true,
             List.of(),
+            Optional.empty(),
+            false,
             Optional.empty()));
   }
 

@@ -1,7 +1,7 @@
 package dev.inorder.relay.progress;
 
 import dev.inorder.peer.PeerFailed;
-import dev.inorder.relay.delivery.PeerBackoffs.Backoff;
+import dev.inorder.relay.delivery.Backoff;
 import dev.inorder.relay.delivery.RelayEvent;
 import dev.inorder.relay.progress.ProgressFeed.Position;
 import java.time.Duration;

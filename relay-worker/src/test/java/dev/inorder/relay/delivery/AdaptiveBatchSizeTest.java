@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.relay.delivery.BatchDeliverer.SingleDeliverer;
 import dev.inorder.relay.delivery.Inbox.Delivery;
-import dev.inorder.relay.delivery.Relay.AdaptiveBatchSize;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.peer.PeerFailed.Kind;
-import dev.inorder.relay.delivery.PeerBackoffs.Backoff;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;

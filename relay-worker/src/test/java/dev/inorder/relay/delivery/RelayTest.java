@@ -10,7 +10,6 @@ import dev.inorder.relay.delivery.ClaimedEvent.Receipt;
 import dev.inorder.relay.delivery.Outbox.Claim;
 import dev.inorder.relay.delivery.Outbox.Report;
 import dev.inorder.relay.delivery.Outbox.ReportResult;
-import dev.inorder.relay.delivery.PeerBackoffs.Backoff;
 import dev.inorder.relay.delivery.RelayEvent.Peer;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -19,7 +19,6 @@ import dev.inorder.relay.delivery.Outbox.Claim;
 import dev.inorder.relay.delivery.Outbox.Report;
 import dev.inorder.relay.delivery.Outbox.ReportResult;
 import dev.inorder.relay.delivery.PeerBackoffs;
-import dev.inorder.relay.transport.TransportReader.Transport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

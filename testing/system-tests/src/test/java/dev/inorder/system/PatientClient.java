@@ -71,7 +71,7 @@ public final class PatientClient {
     var event = step.event().eventId();
     switch (word) {
       case COMMITTED, EXISTING -> told.add(step.confirmedBy(reply));
-      case STALE, INVALID_TRANSITION -> told.add(new Answered.Refused(event));
+      case STALE, INVALID_TRANSITION -> told.add(new Answered.NeverCommitted(event));
       case CONFLICT -> {
         // The event that has this id was answered before, and must still be the same.
       }

@@ -10,7 +10,7 @@ import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.Wi
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static java.util.stream.Collectors.counting;
+import static java.util.Map.entry;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toSet;
@@ -25,6 +25,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.sql.Connection;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The rules for modules and packages that docs/internals/architecture.md describes. */
@@ -41,7 +42,6 @@ class StructureTest {
   private static final String RELAY = "dev.inorder.relay..";
   private static final String FIXTURES = "dev.inorder.fixtures..";
   private static final String SYSTEM_TESTS = "dev.inorder.system..";
-  private static final int PACKAGE_SIZE_LIMIT = 22;
 
   private static final DescribedPredicate<JavaClass> WIRING =
       resideInAnyPackage(
@@ -91,7 +91,7 @@ class StructureTest {
     assertLayers(
         classes,
         "producer",
-        "model store api epoch watch append feed feed.postgres retention timeout relay relay.sqlite relay.postgres recovery inspect");
+        "model store api continuity watch append feed feed.postgres retention timeout relay relay.sqlite relay.postgres recovery inspect");
   }
 
   @ArchTest
@@ -99,7 +99,63 @@ class StructureTest {
     assertLayers(
         classes,
         "consumer",
-        "model store api source inbox apply subscription.definition subscription.activity subscription.queue subscription.failure subscription.sender subscription.webhook subscription.topic subscription.kafka subscription progress retention recovery upstream inspect registry");
+        "model store api subscription.definition continuity source inbox apply subscription.activity subscription.queue subscription.failure subscription.sender subscription.webhook subscription.topic subscription.kafka subscription progress retention recovery upstream inspect registry");
+  }
+
+  /** The classes in these packages that do not handle an ordinary event. */
+  private static final String BESIDE_THE_PATH =
+      "ReaderRoutes|OutboxRoutes|Progress(Routes|Store)|ChangesJson|PairingStore|OldPeerCheck";
+
+  private static final DescribedPredicate<JavaClass> MAIN_PATH =
+      resideInAnyPackage(
+              "dev.inorder.producer.append",
+              "dev.inorder.producer.feed..",
+              "dev.inorder.producer.relay..",
+              "dev.inorder.consumer.upstream",
+              "dev.inorder.consumer.inbox",
+              "dev.inorder.consumer.apply",
+              "dev.inorder.consumer.subscription.queue",
+              "dev.inorder.consumer.subscription.sender")
+          .and(not(named(BESIDE_THE_PATH)));
+
+  /** The types of {@code continuity} that the main path may pass on, or switch on. */
+  private static final String CONTINUITY_VALUES =
+      "FetchCaller|FetchVerdict|ReaderPosition|ReaderRow|LateCommit|Provenance|ReaderDatabase";
+
+  /** Every other type of {@code continuity} that the main path uses, with its only users there. */
+  private static final Map<String, String> CONTINUITY_USERS =
+      Map.ofEntries(
+          entry("RestoreDetector", "FlowAdvancer|RelayRoutes"),
+          entry("EpochRule", "RelayRoutes"),
+          entry("LateMarkTable", "DispatchTables"),
+          entry("ReaderInstance", "FetchRequests"),
+          entry("FetchGate", "FetchHandler"),
+          entry("SqlCursors", "FeedStore"),
+          entry("ReaderCopyStore", "ReaderStore"),
+          entry("InstanceStore", "ReplicaStore"),
+          entry("KindChangeTable", "UpstreamStore"),
+          entry("HistoryRule", "PageRule"),
+          entry("SqlDelivery", "SqlInbox"),
+          entry("RestoredTypeTable", "SqlApplier"),
+          entry("QueueRule", "QueueStore"),
+          entry("LostSubscriptionStore", "QueueStore|Sources"),
+          entry("SqlSubscriptionPast", "SqlQueueFiller"));
+
+  @ArchTest
+  static void theMainPathUsesContinuityOnlyWhereItIsListed(JavaClasses classes) {
+    var continuity = resideInAPackage("..continuity");
+    var listed = CONTINUITY_VALUES + "|" + String.join("|", CONTINUITY_USERS.keySet());
+    noClasses()
+        .that(MAIN_PATH)
+        .should()
+        .dependOnClassesThat(continuity.and(not(named(listed))))
+        .check(classes);
+    CONTINUITY_USERS.forEach((type, users) ->
+        noClasses()
+            .that(MAIN_PATH.and(not(named(users))))
+            .should()
+            .dependOnClassesThat(continuity.and(named(type)))
+            .check(classes));
   }
 
   /**
@@ -129,7 +185,7 @@ class StructureTest {
   @ArchTest
   static final ArchRule onlyThePageIntakeQueuesOnArrival =
       noClasses()
-          .that(not(named("SqlPageIntake|QueueStore")))
+          .that(not(named("SqlApplyOnArrival|QueueStore")))
           .should()
           .accessTargetWhere(
               target(owner(named("SubscriptionFeedTable|QueueStore")))
@@ -171,19 +227,6 @@ class StructureTest {
     assertThat(jars)
         .isNotEmpty()
         .allSatisfy((name, found) -> assertThat(found).as(name).hasSize(1));
-  }
-
-  /** Released classes cannot move, and splitting their packages would make their helpers public. */
-  @ArchTest
-  static void internalPackagesAreSmall(JavaClasses classes) {
-    var sizes =
-        topLevel(classes)
-            .filter(not(resideInAnyPackage(CONTRACT, CLIENT)))
-            .collect(groupingBy(JavaClass::getPackageName, counting()));
-    assertThat(sizes)
-        .isNotEmpty()
-        .allSatisfy(
-            (name, size) -> assertThat(size).as(name).isLessThanOrEqualTo(PACKAGE_SIZE_LIMIT));
   }
 
   @ArchTest

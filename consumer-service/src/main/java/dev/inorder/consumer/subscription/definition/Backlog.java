@@ -56,9 +56,9 @@ public record Backlog(
 
     public static String summary(String error) {
       var lines = error.strip().lines();
-      // Python's own traceback ends with the exception.
+      // In Python's own traceback, the exception is the last line that is not indented.
       return (error.startsWith("Traceback (")
-              ? lines.reduce((earlier, later) -> later)
+              ? lines.filter(line -> !line.startsWith(" ")).reduce((earlier, later) -> later)
               : lines.findFirst())
           .orElse("");
     }

@@ -5,7 +5,6 @@ import static java.util.function.Predicate.not;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.inorder.event.Fault;
 import dev.inorder.event.Kind;
 import dev.inorder.event.Word;
 import dev.inorder.kit.text.Secrets;
@@ -200,30 +199,5 @@ public record Definition(
       case Predecessor(var other) ->
           JsonNodeFactory.instance.objectNode().put("subscription", other);
     };
-  }
-
-  /** A definition that was refused. Nothing has changed. */
-  public static final class InvalidSubscription extends RuntimeException {
-    private final transient List<Fault> faults;
-
-    public InvalidSubscription(String name, List<Fault> faults) {
-      super(
-          "subscription %s: %s %s"
-              .formatted(
-                  name,
-                  faults.getFirst().pointer().isEmpty()
-                      ? "the definition"
-                      : faults.getFirst().pointer(),
-                  faults.getFirst().detail()));
-      this.faults = faults;
-    }
-
-    public InvalidSubscription(String name, String pointer, String detail) {
-      this(name, List.of(new Fault(pointer, detail)));
-    }
-
-    public List<Fault> faults() {
-      return faults;
-    }
   }
 }

@@ -3,7 +3,6 @@ package dev.inorder.consumer.subscription.definition;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.consumer.subscription.definition.Definition.From;
-import dev.inorder.consumer.subscription.definition.Definition.InvalidSubscription;
 import dev.inorder.consumer.subscription.definition.Definition.Kafka;
 import dev.inorder.consumer.subscription.definition.Definition.Webhook;
 import dev.inorder.event.Fault;
@@ -196,9 +195,7 @@ public final class DefinitionReader {
     int concurrency = number(fields, "concurrency", 1, MAX_CONCURRENCY).orElse(DEFAULT_CONCURRENCY);
     var timeout = timeout(fields);
     boolean isTemporary = fields.has("temporary") && fields.flag("temporary").orElse(false);
-    fields
-        .faults()
-        .forEach(fault -> parent.fault(new Fault("/webhook" + fault.pointer(), fault.detail())));
+    fields.faults().forEach(fault -> parent.fault(fault.within("/webhook")));
     return url.map(valid ->
         new Webhook(valid, secrets, headers, rateLimit, concurrency, timeout, isTemporary));
   }

@@ -2,7 +2,6 @@ package dev.inorder.consumer.subscription.definition;
 
 import static java.util.stream.Collectors.toMap;
 
-import dev.inorder.consumer.subscription.definition.Definition.InvalidSubscription;
 import dev.inorder.event.Signature;
 import java.util.Comparator;
 import java.util.List;
@@ -30,7 +29,7 @@ public final class Handover {
   static Optional<Signature> inheritedPause(Subscription old) {
     return old.pause()
         .map(Subscription.Condition::reason)
-        .filter(Subscription.REWOUND::equals)
+        .filter(Subscription.RESTORED::equals)
         .map(reason -> new Signature(ACTOR, reason));
   }
 

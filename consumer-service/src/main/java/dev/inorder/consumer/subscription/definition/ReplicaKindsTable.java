@@ -1,6 +1,5 @@
 package dev.inorder.consumer.subscription.definition;
 
-import dev.inorder.consumer.subscription.definition.Definition.InvalidSubscription;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.inorder.consumer.subscription.definition;
 
-import dev.inorder.consumer.model.InboxEntry.FlowSeq;
+import dev.inorder.consumer.model.FlowSeq;
 import dev.inorder.consumer.store.SourceTable;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Signature;
-import dev.inorder.kit.service.SteadyClock.Elapsed;
+import dev.inorder.kit.service.Elapsed;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;

@@ -29,7 +29,7 @@ public record Subscription(
   public static final String REBUILDING = "unfinished rebuild";
 
   /** Why a subscription pauses after a restore. */
-  public static final String REWOUND =
+  public static final String RESTORED =
       "the consumer's database was restored or lost, so events that were already delivered may be applied again;"
           + " resume to deliver them again, or delete and recreate the subscription after the refill";
 

@@ -318,16 +318,15 @@ public final class SubscriptionStore {
   }
 
   private boolean pause(Transaction tx, Subscription subscription, Signature by) {
-    return record(
-        tx,
-        action(What.PAUSE, subscription, by),
+    int rows =
         tx.change(
             PAUSE,
             clock.millis(),
             by.reason(),
             subscription.id(),
             Subscription.GONE,
-            Subscription.REBUILDING + "%"));
+            Subscription.REBUILDING + "%");
+    return record(tx, What.PAUSE, subscription, by, rows);
   }
 
   /** Returns false if it was not paused. */
@@ -336,7 +335,7 @@ public final class SubscriptionStore {
   }
 
   private boolean resume(Transaction tx, Subscription subscription, Signature by) {
-    return record(tx, action(What.RESUME, subscription, by), tx.change(RESUME, subscription.id()));
+    return record(tx, What.RESUME, subscription, by, tx.change(RESUME, subscription.id()));
   }
 
   public void setOutage(Subscription subscription, Optional<Condition> outage) {
@@ -355,15 +354,13 @@ public final class SubscriptionStore {
             !StoredDefinition.read(known.name(), stored).hasOtherEndpointThan(known.definition()));
   }
 
-  private static OperatorActionTable.OnSubscription action(
-      What what, Subscription subscription, Signature by) {
-    return new OperatorActionTable.OnSubscription(
-        what, subscription.id(), subscription.name(), Optional.empty(), by);
-  }
-
   /** Records an action if it has changed a row, and returns whether it has. */
-  private boolean record(Transaction tx, OperatorActionTable.OnSubscription action, int rows) {
+  private boolean record(
+      Transaction tx, What what, Subscription subscription, Signature by, int rows) {
     if (rows == 1) {
+      var action =
+          new OperatorActionTable.OnSubscription(
+              what, subscription.id(), subscription.name(), Optional.empty(), by);
       OperatorActionTable.add(tx, action, clock.instant());
     }
     return rows == 1;
@@ -425,19 +422,21 @@ public final class SubscriptionStore {
 
   private static Subscription subscription(Row row) {
     try {
-      var definition = StoredDefinition.read(row.text(1), row.text(3));
+      var definition = StoredDefinition.read(row.text("name"), row.text("definition"));
       return new Subscription(
-          row.integer(2),
+          row.integer("id"),
           definition,
-          row.integer(4) == 1,
-          JSON.readValue(row.text(5), new TypeReference<Map<String, Long>>() {}),
-          row.time(6).map(since -> new Condition(since, pauseReason(row.text(7)))),
+          row.integer("declared") == 1,
+          JSON.readValue(row.text("starts"), new TypeReference<Map<String, Long>>() {}),
+          row.time("paused_at")
+              .map(since -> new Condition(since, pauseReason(row.text("paused_reason")))),
           // A successor in SQL has no endpoint, whatever its predecessor recorded.
           definition
               .destination()
-              .flatMap(ignored -> row.time(8))
-              .map(since -> new Condition(since, definition.secrets().hide(row.text(9)))),
-          row.time(10).orElse(Instant.EPOCH));
+              .flatMap(ignored -> row.time("down_at"))
+              .map(since ->
+                  new Condition(since, definition.secrets().hide(row.text("down_reason")))),
+          row.time("created_at").orElse(Instant.EPOCH));
     } catch (JsonProcessingException e) {
       throw new UncheckedIOException(e);
     }

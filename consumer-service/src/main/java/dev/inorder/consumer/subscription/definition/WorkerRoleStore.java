@@ -1,6 +1,5 @@
 package dev.inorder.consumer.subscription.definition;
 
-import dev.inorder.consumer.subscription.definition.Definition.InvalidSubscription;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Transaction;
@@ -37,7 +36,7 @@ public record WorkerRoleStore(Database database) {
   public void requireExisting(Definition definition) {
     var roles = definition.roles();
     for (var role : roles) {
-      if (database.read(view -> view.find(EXISTS, ignored -> true, role)).isEmpty()) {
+      if (!database.read(view -> view.exists(EXISTS, role))) {
         throw new InvalidSubscription(
             definition.name(),
             "/roles/" + roles.indexOf(role),

@@ -30,11 +30,13 @@ public record ErrorGroup(
   private static final Pattern WORD =
       Pattern.compile("[\\p{L}\\p{N}_]++(?:[-.@+][\\p{L}\\p{N}_]++){0,20}+");
 
-  /** What precedes an HTTP status or an SQLSTATE, which tell causes apart. */
-  private static final Pattern BEFORE_CODE =
-      Pattern.compile("(?i)(?:status|code|http|state)\\W{0,3}$");
+  /** An HTTP status or an SQLSTATE, which tell causes apart. The words around it identify it. */
+  private static final Pattern CODE =
+      Pattern.compile(
+          "(?i:(?<=(?:status|code|http|state)\\W{0,3}))(?:[1-5]\\d\\d|\\d[0-9A-Z]{4})"
+              + "|(?i)(?<=error |error '|returned |responded |responded with |response )[45]\\d\\d\\b"
+              + "|[45]\\d\\d(?= (?:client error|server error|bad|unauthorized|forbidden|too many|internal|service|gateway)\\b)");
 
-  private static final Pattern CODE = Pattern.compile("[1-5][0-9]{2}|[0-9][0-9A-Z]{4}");
   private static final Pattern VARIES = Pattern.compile("[0-9@]");
 
   static ErrorGroup of(Failure failure) {
@@ -97,8 +99,10 @@ public record ErrorGroup(
     return VARIES.matcher(word).find()
         && !word.endsWith("Error")
         && !word.endsWith("Exception")
-        && !(CODE.matcher(word).matches()
-            && BEFORE_CODE.matcher(line).region(Math.max(0, start - 10), start).find());
+        && !CODE.matcher(line)
+            .region(start, start + word.length())
+            .useTransparentBounds(true)
+            .matches();
   }
 
   /** A short ID can also be part of a word, and stays there. */

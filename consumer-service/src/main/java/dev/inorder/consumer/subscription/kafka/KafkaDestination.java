@@ -64,7 +64,7 @@ public final class KafkaDestination implements DestinationClient {
       Optional<Brokers> brokers, Subscription subscription, Topics topics) {
     return brokers.isPresent()
         ? new KafkaDestination(brokers.get(), subscription, topics)
-        : new Refused("kafka " + Kafka.NEEDS_BROKERS);
+        : new Forbidden("kafka " + Kafka.NEEDS_BROKERS);
   }
 
   /** A method reference would load Kafka's client even without brokers. */

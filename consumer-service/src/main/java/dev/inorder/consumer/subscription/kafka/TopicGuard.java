@@ -22,7 +22,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
  */
 record TopicGuard(KafkaCluster cluster, TopicMemory memory, FailureRule rule) {
   /** Under load, the check after one run also serves as the check before the next. */
-  private static final Duration FRESH = Duration.ofMillis(100);
+  static final Duration FRESH = Duration.ofMillis(100);
 
   /** Returns a response for each of one flow's records, up to the first that has failed. */
   List<Response> publish(OrderedProducer producer, List<ProducerRecord<String, String>> records) {

@@ -189,7 +189,7 @@ public final class AccountingStore {
         view,
         subscription,
         SubscriptionFeedTable.find(view, id)
-            .map(SubscriptionFeedTable.Feed::position)
+            .map(SubscriptionFeedTable.ReadPosition::position)
             .orElse(start));
   }
 }

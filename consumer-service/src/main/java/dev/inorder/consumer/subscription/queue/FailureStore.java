@@ -1,6 +1,6 @@
 package dev.inorder.consumer.subscription.queue;
 
-import dev.inorder.consumer.model.InboxEntry.FlowSeq;
+import dev.inorder.consumer.model.FlowSeq;
 import dev.inorder.consumer.model.OperatorAction.What;
 import dev.inorder.consumer.store.OperatorActionTable;
 import dev.inorder.consumer.subscription.definition.Backlog.Failure;
@@ -11,8 +11,8 @@ import dev.inorder.event.Intervention;
 import dev.inorder.event.Signature;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect;
-import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.TextArray;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,14 +1,14 @@
 package dev.inorder.consumer.subscription.queue;
 
-import dev.inorder.consumer.model.Projection.Effect;
+import dev.inorder.consumer.continuity.LostSubscriptionStore;
+import dev.inorder.consumer.continuity.QueueRule;
+import dev.inorder.consumer.model.Effect;
 import dev.inorder.consumer.source.OriginStore;
-import dev.inorder.consumer.store.LostSubscriptionStore;
 import dev.inorder.consumer.store.SourceTable;
 import dev.inorder.consumer.subscription.definition.Backlog;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
-import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
 import dev.inorder.consumer.subscription.queue.SqlQueueFiller.Filled;
 import dev.inorder.consumer.subscription.queue.SubscriptionEventTable.SqlFutureFailures;
 import dev.inorder.event.FlowId;
@@ -33,16 +33,13 @@ public final class QueueStore {
   private static final Logger LOG = LoggerFactory.getLogger("inorder");
   private static final String LAST_EFFECT = "SELECT coalesce(max(position), 0) FROM effect";
 
-  /** In place of an incarnation, so that it differs from every real one. */
-  private static final String REFILLING = "refilling";
-
   private final SqlQueuedEvents events = new SqlQueuedEvents();
   private final Database database;
   private final OriginStore origin;
   private final InstantSource clock;
   private final String identity;
   private final Consumer<Subscription> queued;
-  private final Supplier<String> incarnation;
+  private final QueueRule continuity;
 
   /**
    * Opens the queues.
@@ -56,7 +53,7 @@ public final class QueueStore {
     this.origin = origin;
     this.clock = clock;
     this.identity = database.identity();
-    this.incarnation = database.incarnations();
+    this.continuity = new QueueRule(database.incarnations());
   }
 
   /** The identity of the source's database. */
@@ -84,22 +81,24 @@ public final class QueueStore {
    * @param stored reads the subscription's definition, unless it was deleted. It is called after
    *     the page's events were applied, so it has every change that was confirmed before them.
    */
-  public Feed advance(
+  public QueueProgress advance(
       Subscription subscription,
       List<Attempt> attempts,
       Supplier<Optional<Definition>> stored,
-      SubscriptionRunners.Sources sources) {
+      Sources sources) {
     long id = subscription.id();
     var seen = SubscriptionFeedTable.peek(database, id);
     boolean isCaughtUp =
         seen.filter(feed -> feed.isCaughtUp(subscription.definition())).isPresent();
-    if (attempts.isEmpty() && isCaughtUp && !isRewound(seen.orElseThrow())) {
-      return Feed.CAUGHT_UP;
+    if (attempts.isEmpty() && isCaughtUp && isCaughtUp(seen.orElseThrow(), subscription)) {
+      return QueueProgress.CAUGHT_UP;
     }
-    long end = seen.map(SubscriptionFeedTable.Feed::end).orElseGet(this::position);
+    long end = seen.map(SubscriptionFeedTable.ReadPosition::end).orElseGet(this::position);
     var definition = isCaughtUp ? Optional.<Definition>empty() : stored.get();
     if (seen.filter(feed -> !feed.kinds().isEmpty()).isEmpty()) {
-      // A new subscription may be a lost one, and must then begin with what that one has missed.
+      // A subscription that is new to this source may be one that a restore has lost, whose
+      // unhandled events must count as missed. Each source looks in its own database, and the first
+      // source also in all others.
       if (equals(sources.queues().getFirst())) {
         sources.each(sources.queues(), sources::recordLost);
       } else {
@@ -112,13 +111,13 @@ public final class QueueStore {
           tx.reusePlans();
           var feed = lock(tx, subscription);
           SqlAttempts.record(tx, id, attempts);
-          if (isRewound(feed) || definition.isEmpty()) {
-            return new Filled(isRewound(feed) ? Feed.REWOUND : Feed.CAUGHT_UP, false);
-          }
-          // A failover may have lost effects since the end was read.
-          return feed.hasKindsOf(definition.get())
-              ? filler(tx, subscription, feed).fill(definition.get(), Math.min(end, feed.end()))
-              : new Filled(Feed.BEHIND, false);
+          return switch (continuity.check(feed.stamp())) {
+            case RESTORED -> new Filled(QueueProgress.RESTORED, false);
+            case UNCHANGED ->
+                definition
+                    .map(current -> filler(tx, subscription, feed).fill(current, end))
+                    .orElse(new Filled(QueueProgress.CAUGHT_UP, false));
+          };
         });
     if (filled.hasNews()) {
       queued.accept(subscription);
@@ -131,14 +130,16 @@ public final class QueueStore {
    * one may have a newer definition.
    */
   private void noteKinds(
-      Subscription subscription, Optional<SubscriptionFeedTable.Feed> seen, Definition definition) {
+      Subscription subscription,
+      Optional<SubscriptionFeedTable.ReadPosition> seen,
+      Definition definition) {
     if (seen.filter(feed -> feed.hasKindsOf(definition)).isPresent()) {
       return;
     }
     List<String> before =
         database.writeReadCommitted(tx -> {
           var feed = lock(tx, subscription);
-          return feed.kinds().equals(seen.map(SubscriptionFeedTable.Feed::kinds).orElse(""))
+          return feed.kinds().equals(seen.map(SubscriptionFeedTable.ReadPosition::kinds).orElse(""))
               ? filler(tx, subscription, feed).changeKinds(definition)
               : List.of();
         });
@@ -169,18 +170,21 @@ public final class QueueStore {
       Transaction tx, SubscriptionStore.Listed listed, List<Effect> effects) {
     var results =
         listed.subscriptions().stream()
-            .map(each -> SubscriptionFeedTable.follow(tx, each, listed, incarnation.get(), effects))
+            .map(
+                each -> SubscriptionFeedTable.follow(tx, each, listed, continuity.stamp(), effects))
             .toList();
     return () -> results.stream().flatMap(result -> result.get().stream()).toList();
   }
 
-  /** Makes {@link #advance} report that the source is about to resend what was lost. */
-  public void markRewound(Subscription subscription) {
-    setIncarnation(subscription, REFILLING);
+  /**
+   * Makes {@link #advance} report a restore, because the producer is about to resend lost events.
+   */
+  public void beginRefill(Subscription subscription) {
+    setStamp(subscription, QueueRule.REFILLING);
   }
 
-  public void acceptRewind(Subscription subscription) {
-    setIncarnation(subscription, incarnation.get());
+  public void acceptRestore(Subscription subscription) {
+    setStamp(subscription, continuity.stamp());
   }
 
   /** Reads runs: for each of some flows, its next events in order. */
@@ -193,7 +197,7 @@ public final class QueueStore {
   /** Whether nothing is left to queue or to handle. It is a cheap hint, for polling. */
   public boolean isIdle(Subscription subscription) {
     return SubscriptionFeedTable.peekIfEmpty(database, subscription.id())
-        .filter(feed -> feed.isCaughtUp(subscription.definition()) && !isRewound(feed))
+        .filter(feed -> isCaughtUp(feed, subscription))
         .isPresent();
   }
 
@@ -262,10 +266,10 @@ public final class QueueStore {
     });
   }
 
-  private void setIncarnation(Subscription subscription, String value) {
+  private void setStamp(Subscription subscription, String value) {
     write(tx -> {
       lock(tx, subscription);
-      SubscriptionFeedTable.setIncarnation(tx, subscription.id(), value);
+      SubscriptionFeedTable.setStamp(tx, subscription.id(), value);
     });
   }
 
@@ -276,18 +280,18 @@ public final class QueueStore {
     });
   }
 
-  private SubscriptionFeedTable.Feed lock(Transaction tx, Subscription subscription) {
+  private SubscriptionFeedTable.ReadPosition lock(Transaction tx, Subscription subscription) {
     return SubscriptionFeedTable.lock(
-        tx, subscription.id(), start(subscription), incarnation.get());
+        tx, subscription.id(), start(subscription), continuity.stamp());
   }
 
   private SqlQueueFiller filler(
-      Transaction tx, Subscription subscription, SubscriptionFeedTable.Feed feed) {
+      Transaction tx, Subscription subscription, SubscriptionFeedTable.ReadPosition feed) {
     return new SqlQueueFiller(tx, subscription, feed, start(subscription), clock.instant());
   }
 
-  private boolean isRewound(SubscriptionFeedTable.Feed feed) {
-    return !feed.incarnation().equals(incarnation.get());
+  private boolean isCaughtUp(SubscriptionFeedTable.ReadPosition feed, Subscription subscription) {
+    return feed.isCaughtUp(subscription.definition()) && feed.stamp().equals(continuity.stamp());
   }
 
   private SqlBacklogs backlogs(Snapshot view, Subscription subscription) {
@@ -297,16 +301,6 @@ public final class QueueStore {
   /** A source that was added later starts at its first event. */
   private long start(Subscription subscription) {
     return subscription.starts().getOrDefault(identity, 0L);
-  }
-
-  /** What is left to do after {@link #advance}. */
-  public enum Feed {
-    CAUGHT_UP,
-    BEHIND,
-    /** A replay has come to a flow that a worker holds. */
-    AWAITING_WORKER,
-    /** The database was restored or is being refilled. Nothing is queued until that is accepted. */
-    REWOUND
   }
 
   /** A subscription for which nothing is left to queue, and whether it has got new events. */

@@ -1,7 +1,7 @@
 package dev.inorder.consumer.subscription.queue;
 
+import dev.inorder.consumer.model.EventContext;
 import dev.inorder.consumer.model.EventText;
-import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.event.FlowId;
 import java.time.Instant;
 import java.util.Optional;
@@ -38,17 +38,5 @@ public record QueuedEvent(
   /** Its size, or 0 if it is small. */
   public int largeBytes() {
     return event.map(text -> text.utf8().length).filter(bytes -> bytes > SMALL_BYTES).orElse(0);
-  }
-
-  /** The outcome of sending one event. */
-  public sealed interface Attempt {
-    QueuedEvent event();
-
-    /** The receiver responded with 2xx, or the broker has confirmed the record. */
-    record Handled(QueuedEvent event) implements Attempt {}
-
-    /** The event stays the next of its flow. */
-    record Failed(QueuedEvent event, String error, Instant at, Instant retryAt)
-        implements Attempt {}
   }
 }

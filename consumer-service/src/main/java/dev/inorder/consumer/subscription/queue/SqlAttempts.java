@@ -1,9 +1,8 @@
 package dev.inorder.consumer.subscription.queue;
 
-import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
 import dev.inorder.storage.Dialect;
-import dev.inorder.storage.Dialect.Sql;
-import dev.inorder.storage.Dialect.TextArray;
+import dev.inorder.storage.Sql;
+import dev.inorder.storage.TextArray;
 import dev.inorder.storage.Transaction;
 import java.util.ArrayList;
 import java.util.HashMap;

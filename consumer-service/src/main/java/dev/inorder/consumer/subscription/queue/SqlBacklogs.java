@@ -29,7 +29,7 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
    */
   private static final String FAILED =
       """
-      SELECT flows, (SELECT at FROM effect WHERE position = oldest), attempts, substr(latest, 17) FROM (
+      SELECT flows, (SELECT at FROM effect WHERE position = oldest) AS oldest_at, attempts, substr(latest, 17) AS last_flow FROM (
         SELECT count(*) AS flows, min(position) AS oldest, max(attempts) AS attempts,
           max((1000000000000000 + failed_at) || flow_id) AS latest
         FROM subscription_event AS own WHERE subscription = ?1 AND retry_at IS NOT NULL AND CASE
@@ -40,7 +40,7 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
           .formatted(SqlQueuedEvents.IS_FIRST);
 
   private static final String COLUMNS =
-      "flow_id, seq, attempts, error, CASE WHEN first_failed_at < failed_at THEN first_failed_at ELSE failed_at END, failed_at, retry_at";
+      "flow_id, seq, attempts, error, CASE WHEN first_failed_at < failed_at THEN first_failed_at ELSE failed_at END AS first_at, failed_at, retry_at";
 
   /** {@code || ''} selects the index of failed rows, and not that of the whole backlog. */
   private static final String FAILURES_AFTER =
@@ -67,7 +67,7 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
       """;
   private static final String NOT_QUEUED =
       """
-      SELECT count(*), min(at), kind, min(position) FROM (
+      SELECT count(*) AS events, min(at) AS oldest_at, kind, min(position) AS first_position FROM (
         SELECT kind, at, position, flow_id, seq, voided_to FROM effect WHERE position > ?1 %s LIMIT (SELECT ?2)
       ) AS effect WHERE %s GROUP BY kind\
       """;
@@ -95,23 +95,15 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
             FAILED,
             row ->
                 new Failed(
-                    row.integer(1),
-                    row.time(2),
-                    row.integer(3),
-                    row.optionalText(4).map(FlowId::new)),
+                    row.integer("flows"),
+                    row.time("oldest_at"),
+                    row.integer("attempts"),
+                    row.optionalText("last_flow").map(FlowId::new)),
             subscription.id());
-    return view.find(QUEUED, SqlBacklogs::counted, subscription.id(), Backlog.COUNTED_UP_TO)
-        .orElseThrow()
-        .plus(
-            new Backlog(
-                0,
-                failed.oldest,
-                failed.flows,
-                failed.attempts,
-                failed.last.flatMap(this::failure),
-                0,
-                0,
-                0))
+    var queued = view.one(QUEUED, SqlBacklogs::counted, subscription.id(), Backlog.COUNTED_UP_TO);
+    var last = failed.last.flatMap(this::failure);
+    return queued
+        .plus(new Backlog(0, failed.oldest, failed.flows, failed.attempts, last, 0, 0, 0))
         .plus(notQueued(Optional.empty()));
   }
 
@@ -125,8 +117,7 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
     return new Backlog.OfFlow(
         handled,
         new SqlEventStates(view, subscription, start).of(flow, handled),
-        view.find(QUEUED_OF_FLOW, SqlBacklogs::counted, id, flow.value(), Backlog.COUNTED_UP_TO)
-            .orElseThrow()
+        view.one(QUEUED_OF_FLOW, SqlBacklogs::counted, id, flow.value(), Backlog.COUNTED_UP_TO)
             .plus(failed.orElse(Backlog.NONE))
             .plus(notQueued(Optional.of(flow))));
   }
@@ -148,7 +139,7 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
   private Backlog notQueued(Optional<FlowId> flow) {
     long id = subscription.id();
     var feed = SubscriptionFeedTable.find(view, id);
-    long position = feed.map(SubscriptionFeedTable.Feed::position).orElse(start);
+    long position = feed.map(SubscriptionFeedTable.ReadPosition::position).orElse(start);
     boolean hasWork = feed.filter(row -> !row.isPlain(subscription.definition())).isPresent();
     var history = hasWork ? KindHistoryTable.find(view, id) : KindHistory.since(0, List.of());
     long toReplay =
@@ -166,14 +157,16 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
             Optional.empty(),
             MissTable.count(view, id, flow),
             toReplay,
-            feed.map(SubscriptionFeedTable.Feed::queued).orElse(0L));
+            feed.map(SubscriptionFeedTable.ReadPosition::queued).orElse(0L));
     Row.Reader<Backlog> matching =
-        row ->
-            subscription.definition().matches(row.text(3))
-                    || KindPatterns.covers(history.at(row.integer(4)), row.text(3))
-                ? new Backlog(
-                    row.integer(1), row.time(2), 0, 0, Optional.empty(), 0, 0, row.integer(1))
-                : Backlog.NONE;
+        row -> {
+          var kind = row.text("kind");
+          long events = row.integer("events");
+          return subscription.definition().matches(kind)
+                  || KindPatterns.covers(history.at(row.integer("first_position")), kind)
+              ? new Backlog(events, row.time("oldest_at"), 0, 0, Optional.empty(), 0, 0, events)
+              : Backlog.NONE;
+        };
     int limit = Backlog.COUNTED_UP_TO;
     return flow
         .map(only -> view.list(FLOW_NOT_QUEUED, matching, position, limit, only.value()))
@@ -190,13 +183,13 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
         row ->
             new Failure(
                 source,
-                new FlowId(row.text(1)),
-                row.integer(2),
-                row.integer(3),
-                secrets.hide(row.text(4)),
-                row.time(5).orElseThrow(),
-                row.time(6).orElseThrow(),
-                row.time(7).orElseThrow()),
+                new FlowId(row.text("flow_id")),
+                row.integer("seq"),
+                row.integer("attempts"),
+                secrets.hide(row.text("error")),
+                row.time("first_at").orElseThrow(),
+                row.time("failed_at").orElseThrow(),
+                row.time("retry_at").orElseThrow()),
         arguments);
   }
 

@@ -59,7 +59,7 @@ final class SqlEventStates {
     this.start = start;
     this.read =
         SubscriptionFeedTable.find(view, subscription.id())
-            .map(SubscriptionFeedTable.Feed::position)
+            .map(SubscriptionFeedTable.ReadPosition::position)
             .orElse(start);
     this.history = KindHistoryTable.find(view, subscription.id());
   }

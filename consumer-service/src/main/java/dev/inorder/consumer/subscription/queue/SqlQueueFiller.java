@@ -1,31 +1,27 @@
 package dev.inorder.consumer.subscription.queue;
 
-import dev.inorder.consumer.store.KindChangeTable;
-import dev.inorder.consumer.store.LostSubscriptionTable;
-import dev.inorder.consumer.store.RestoredTypeTable;
+import dev.inorder.consumer.continuity.SqlSubscriptionPast;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.definition.SkipTable;
 import dev.inorder.consumer.subscription.definition.Subscription;
-import dev.inorder.consumer.subscription.queue.QueueStore.Feed;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.AppliedEvent;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.Excused;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.Missed;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.Passing;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.Queued;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.Verdict;
-import dev.inorder.kit.service.SteadyClock.Elapsed;
+import dev.inorder.kit.service.Elapsed;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /**
- * Does the next page of work for one subscription's queue. It first records what a returning kind
- * has missed, then continues a replay, and only then moves past new events.
+ * Does the next page of work for one subscription's queue. It first records the misses of a kind
+ * that was removed and added again, then continues a replay, and only then moves past new events.
  *
  * @param feed the subscription's row, which the transaction has locked
  * @param start the position after which the subscription begins
@@ -33,20 +29,18 @@ import java.util.function.LongFunction;
 record SqlQueueFiller(
     Transaction tx,
     Subscription subscription,
-    SubscriptionFeedTable.Feed feed,
+    SubscriptionFeedTable.ReadPosition feed,
     long start,
     Instant now) {
   /** What is left to do, and whether the queue has got events. */
-  record Filled(Feed left, boolean hasNews) {}
+  record Filled(QueueProgress left, boolean hasNews) {}
 
   /** Adds a change of the kinds to their history, and returns all kinds that it had before. */
   List<String> changeKinds(Definition definition) {
     var history = KindHistoryTable.find(tx, subscription.id());
     var kinds = definition.kinds();
-    boolean hasReturned =
-        !isCertainlyNew()
-            && LostSubscriptionTable.adopt(
-                tx, definition.name(), subscription.id(), subscription.createdAt());
+    var past = past();
+    boolean hasReturned = past.adopt(definition.name());
     var changed =
         history.ever().isEmpty()
             ? firstHistory(kinds)
@@ -54,17 +48,11 @@ record SqlQueueFiller(
                 kinds,
                 feed.position(),
                 feed.end(),
-                RestoredTypeTable.kindLostAfter(
-                    tx,
-                    subscription.id(),
-                    Elapsed.epochIfInFuture(
-                        SubscriptionFeedTable.acknowledgedTo(tx, subscription.id())
-                            .orElse(subscription.createdAt()),
-                        now)));
+                past.hadKindsAfter(SubscriptionFeedTable.acknowledgedTo(tx, subscription.id())));
     KindHistoryTable.put(
         tx,
         subscription.id(),
-        hasReturned ? lostAfter().map(changed::rolledBackTo).orElse(changed) : changed);
+        hasReturned ? past.existedAfter().map(changed::rolledBackTo).orElse(changed) : changed);
     new SkipTable(subscription).keepOverRename(tx);
     SubscriptionFeedTable.setKinds(
         tx,
@@ -72,34 +60,40 @@ record SqlQueueFiller(
         definition,
         subscription.isTemporary() ? "" : definition.name(),
         now);
-    if (!subscription.isTemporary()) {
-      KindChangeTable.add(tx, now);
-    }
+    past.recordChange();
     return history.ever();
   }
 
   private KindHistory firstHistory(List<String> kinds) {
-    return lostAfter()
+    return past()
+        .existedAfter()
         .map(position ->
             KindHistory.since(Math.min(start, feed.end()), kinds).rolledBackTo(position))
         .filter(history -> !history.absences().isEmpty())
         .orElseGet(() ->
-            KindHistory.since(isCertainlyNew() ? 0 : Math.min(start, feed.position()), kinds));
+            KindHistory.since(
+                past().isCertainlyNew() ? 0 : Math.min(start, feed.position()), kinds));
   }
 
   /** Works on the effects up to a position, which were applied before the definition was read. */
-  Filled fill(Definition definition, long end) {
+  Filled fill(Definition definition, long seenEnd) {
+    if (!feed.hasKindsOf(definition)) {
+      // Another replica has recorded other kinds meanwhile, so the definition is read again.
+      return new Filled(QueueProgress.BEHIND, false);
+    }
+    // A failover may have lost effects since the end was read.
+    long end = Math.min(seenEnd, feed.end());
     if (feed.isPlain(definition)) {
       return next(ignored -> definition.kinds(), end);
     }
     var history = KindHistoryTable.find(tx, subscription.id());
     if (!history.absences().isEmpty()) {
       recordAbsence(history);
-      return new Filled(Feed.BEHIND, false);
+      return new Filled(QueueProgress.BEHIND, false);
     }
     var replay = ReplayTable.find(tx, subscription.id());
     if (replay.isPresent()) {
-      // Readers tell replays apart by their time, so a page that a restore repeats must keep it.
+      // Handlers tell replays apart by their time, so every page of one must have the same.
       return new SqlReplayPage(tx, subscription, replay.get().startedAt().orElse(now))
           .queue(replay.get(), feed.position());
     }
@@ -120,7 +114,11 @@ record SqlQueueFiller(
         && replayPage().queueWhole(replay, feed.position());
   }
 
-  /** Does nothing unless the source has recorded the same kinds, because they may be outdated. */
+  /**
+   * Records as missed the events of a removed kind that keep a flow failing, because no worker will
+   * ever handle them. It does nothing if this replica's kinds are not those of the queue, because
+   * either may be outdated.
+   */
   boolean missOrphans() {
     return feed.hasKindsOf(subscription.definition())
         && miss(SubscriptionEventTable.SqlOrphans.remove(tx, subscription));
@@ -141,7 +139,8 @@ record SqlQueueFiller(
     if (page.last() > feed.position()) {
       SubscriptionFeedTable.move(tx, subscription.id(), page.last(), queued);
     }
-    return new Filled(page.last() < end ? Feed.BEHIND : Feed.CAUGHT_UP, queued > 0);
+    return new Filled(
+        page.last() < end ? QueueProgress.BEHIND : QueueProgress.CAUGHT_UP, queued > 0);
   }
 
   private void recordAbsence(KindHistory history) {
@@ -172,26 +171,15 @@ record SqlQueueFiller(
     return queued.size();
   }
 
-  private boolean isCertainlyNew() {
-    return subscription.isHandedOver() || subscription.isTemporary();
+  private SqlSubscriptionPast past() {
+    return new SqlSubscriptionPast(tx, subscription, now);
   }
 
-  /** The position after which the subscription may have existed before a restore removed it. */
-  private Optional<Long> lostAfter() {
-    return isCertainlyNew()
-        ? Optional.empty()
-        : RestoredTypeTable.subscriptionLostAfter(
-            tx, subscription.id(), subscription.createdAt(), now);
-  }
-
-  /**
-   * A subscription that a restore may have removed counts as older than each erasure since the
-   * backup.
-   */
+  /** Events that were erased before this time were never wanted, and so are not missed. */
   private Instant createdAt(Passing passing) {
     return passing instanceof SubscriptionGate.Gone gone
             && gone.erasedAt().isPresent()
-            && lostAfter().filter(position -> position < gone.position()).isPresent()
+            && past().existedAfter().filter(position -> position < gone.position()).isPresent()
         ? Instant.EPOCH
         : Elapsed.epochIfInFuture(subscription.createdAt(), now);
   }

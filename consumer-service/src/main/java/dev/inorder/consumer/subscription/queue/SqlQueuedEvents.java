@@ -1,16 +1,16 @@
 package dev.inorder.consumer.subscription.queue;
 
+import dev.inorder.consumer.model.EventContext;
 import dev.inorder.consumer.model.EventText;
-import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.store.BaseTable;
 import dev.inorder.consumer.subscription.queue.QueueStore.Wanted;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
 import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.FlowTypeTable;
-import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Sql;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -84,12 +84,12 @@ public final class SqlQueuedEvents {
 
   private final FlowTypeTable types = new FlowTypeTable();
 
-  private record Stored(String body, EventContext context) {
-    static Stored of(String body, Optional<String> trace, Optional<Instant> committedAt) {
-      return new Stored(body, new EventContext(trace.flatMap(TraceParent::parse), committedAt));
+  private record EventBody(String body, EventContext context) {
+    static EventBody of(String body, Optional<String> trace, Optional<Instant> committedAt) {
+      return new EventBody(body, new EventContext(trace.flatMap(TraceParent::parse), committedAt));
     }
 
-    static Stored read(Row row) {
+    static EventBody read(Row row) {
       return of(row.text(1), row.optionalText(2), row.time(3));
     }
   }
@@ -98,7 +98,7 @@ public final class SqlQueuedEvents {
       FlowId flow,
       long seq,
       int attempts,
-      Optional<Stored> small,
+      Optional<EventBody> small,
       Optional<String> state,
       long handledSeq,
       Optional<String> sourceName,
@@ -111,7 +111,7 @@ public final class SqlQueuedEvents {
           new FlowId(row.text(1)),
           row.integer(2),
           (int) row.integer(3),
-          row.optionalText(4).map(body -> Stored.of(body, row.optionalText(5), row.time(8))),
+          row.optionalText(4).map(body -> EventBody.of(body, row.optionalText(5), row.time(8))),
           row.optionalText(6),
           row.integer(7),
           row.optionalText(9),
@@ -180,8 +180,8 @@ public final class SqlQueuedEvents {
     var stored =
         found
             .small
-            .or(() -> view.find(STORED, Stored::read, found.flow.value(), found.seq))
-            .orElseGet(() -> new Stored("", EventContext.UNKNOWN));
+            .or(() -> view.find(STORED, EventBody::read, found.flow.value(), found.seq))
+            .orElseGet(() -> new EventBody("", EventContext.UNKNOWN));
     var event = reader.read(stored.body, found.flow, found.seq);
     var state =
         found

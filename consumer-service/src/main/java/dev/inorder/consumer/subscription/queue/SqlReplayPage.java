@@ -1,11 +1,10 @@
 package dev.inorder.consumer.subscription.queue;
 
-import dev.inorder.consumer.model.InboxEntry.FlowSeq;
+import dev.inorder.consumer.model.FlowSeq;
 import dev.inorder.consumer.subscription.definition.Backlog;
 import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.definition.SkipTable;
 import dev.inorder.consumer.subscription.definition.Subscription;
-import dev.inorder.consumer.subscription.queue.QueueStore.Feed;
 import dev.inorder.consumer.subscription.queue.Replay.Withdrawn;
 import dev.inorder.consumer.subscription.queue.SqlQueueFiller.Filled;
 import dev.inorder.consumer.subscription.queue.SqlReplayEvents.Candidate;
@@ -13,9 +12,9 @@ import dev.inorder.consumer.subscription.queue.SubscriptionGate.AppliedEvent;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Word;
 import dev.inorder.storage.Dialect;
-import dev.inorder.storage.Dialect.Sql;
-import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Sql;
+import dev.inorder.storage.TextArray;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -177,7 +176,7 @@ final class SqlReplayPage {
   Filled queue(ReplayTable.Job job, long read) {
     // A worker may hold the flow for long, so each retry has to be cheap.
     if (job.seq() < Long.MAX_VALUE && !lock(firstRows(Stream.of(job.flow()))).isEmpty()) {
-      return new Filled(Feed.AWAITING_WORKER, false);
+      return new Filled(QueueProgress.AWAITING_WORKER, false);
     }
     tx.lock("deletion");
     var found = new SqlReplayEvents(tx, subscription, read).next(job, PAGE + 1);
@@ -199,7 +198,7 @@ final class SqlReplayPage {
     next.ifPresentOrElse(
         event -> ReplayTable.move(tx, id, event.flow(), event.seq(), events.size()),
         () -> ReplayTable.delete(tx, id));
-    return new Filled(Feed.BEHIND, true);
+    return new Filled(QueueProgress.BEHIND, true);
   }
 
   /** Queues all of a replay, unless it is large or a worker holds one of its flows. */

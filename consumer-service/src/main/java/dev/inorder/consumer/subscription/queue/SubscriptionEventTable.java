@@ -4,9 +4,9 @@ import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.AppliedEvent;
 import dev.inorder.storage.Database;
-import dev.inorder.storage.Dialect.Sql;
-import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Sql;
+import dev.inorder.storage.TextArray;
 import dev.inorder.storage.Transaction;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -119,7 +119,7 @@ final class SubscriptionEventTable {
   }
 
   static boolean isEmpty(Snapshot view, long id) {
-    return view.find(ANY, ignored -> true, id).isEmpty();
+    return !view.exists(ANY, id);
   }
 
   /** Returns whether it deleted any. It does not wait for workers. */

@@ -2,7 +2,7 @@ package dev.inorder.consumer.subscription.queue;
 
 import static java.util.stream.Collectors.toSet;
 
-import dev.inorder.consumer.model.Projection.Effect;
+import dev.inorder.consumer.model.Effect;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
@@ -11,10 +11,10 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect;
-import dev.inorder.storage.Dialect.Sql;
-import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Sql;
+import dev.inorder.storage.TextArray;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.List;
@@ -25,8 +25,9 @@ import java.util.function.Supplier;
 final class SubscriptionFeedTable {
 
   /**
-   * An old snapshot keeps a version of the row for every page, and the live one is near the end of
-   * its index entries. With an equality, PostgreSQL would ignore the order.
+   * While any long transaction is open, PostgreSQL keeps a dead version of this row for each
+   * update. Reading the index backwards finds the live one without visiting them all. With an
+   * equality, PostgreSQL would ignore the order.
    */
   private static final String OWN_ROW =
       " FROM subscription_feed WHERE subscription BETWEEN ?1 AND ?1 ORDER BY subscription DESC LIMIT 1";
@@ -34,7 +35,7 @@ final class SubscriptionFeedTable {
   private static final String IS_OWN_ROW = "ctid = (SELECT ctid" + OWN_ROW + ")";
 
   private static final String FIND =
-      "SELECT position, incarnation, (SELECT coalesce(max(position), 0) FROM effect), kinds, has_work, queued"
+      "SELECT position, incarnation, (SELECT coalesce(max(position), 0) FROM effect) AS last_effect, kinds, has_work, queued"
           + OWN_ROW;
 
   private static final String FIND_IF_EMPTY =
@@ -73,11 +74,15 @@ final class SubscriptionFeedTable {
       "voided_to IS NULL AND seq > coalesce((SELECT seq FROM flow_start WHERE flow_start.flow_id = effect.flow_id), 0)";
 
   /**
-   * Queues this transaction's ?3 effects if they follow the feed's position without a hole, which
-   * could be an effect that its snapshot lacks. A flow that has a queued row is left to the runner,
-   * because a worker that removed the row meanwhile would make this transaction start again.
-   * Comparing the last change ensures that a kind which was added before an event was appended is
-   * known.
+   * Queues the ?3 effects that this transaction has written. It leaves them to the subscription's
+   * runner if that is busy or has other work, after a restore, and in these cases:
+   *
+   * <ul>
+   *   <li>They do not directly follow the subscription's position, so another effect could be
+   *       skipped.
+   *   <li>A flow has a queued event. If a worker removed it meanwhile, this transaction would fail.
+   *   <li>A subscription has changed since ?7, so a kind that was just added could be passed over.
+   * </ul>
    */
   private static final String FOLLOW =
       """
@@ -116,17 +121,23 @@ final class SubscriptionFeedTable {
 
   private SubscriptionFeedTable() {}
 
-  /** A row, and the position of the last effect. */
-  record Feed(
-      long position, String incarnation, long end, String kinds, boolean hasWork, long queued) {
-    static Feed read(Row row) {
-      return new Feed(
-          row.integer(1),
-          row.text(2),
-          row.integer(3),
-          row.optionalText(4).orElse(""),
-          row.flag(5),
-          row.integer(6));
+  /**
+   * How far a subscription has read the effects.
+   *
+   * @param stamp see {@link QueueRule}
+   * @param end the position of the last effect
+   * @param hasWork whether a replay or a change of its kinds is unfinished
+   */
+  record ReadPosition(
+      long position, String stamp, long end, String kinds, boolean hasWork, long queued) {
+    static ReadPosition read(Row row) {
+      return new ReadPosition(
+          row.integer("position"),
+          row.text("incarnation"),
+          row.integer("last_effect"),
+          row.optionalText("kinds").orElse(""),
+          row.flag("has_work"),
+          row.integer("queued"));
     }
 
     boolean hasKindsOf(Definition definition) {
@@ -143,33 +154,33 @@ final class SubscriptionFeedTable {
     }
   }
 
-  static Optional<Feed> peek(Database database, long id) {
-    return database.peek(FIND, Feed::read, id);
+  static Optional<ReadPosition> peek(Database database, long id) {
+    return database.peek(FIND, ReadPosition::read, id);
   }
 
   /** Nothing while an event is queued. */
-  static Optional<Feed> peekIfEmpty(Database database, long id) {
-    return database.peek(FIND_IF_EMPTY, Feed::read, id);
+  static Optional<ReadPosition> peekIfEmpty(Database database, long id) {
+    return database.peek(FIND_IF_EMPTY, ReadPosition::read, id);
   }
 
-  static Optional<Feed> find(Snapshot view, long id) {
-    return view.find(FIND, Feed::read, id);
+  static Optional<ReadPosition> find(Snapshot view, long id) {
+    return view.find(FIND, ReadPosition::read, id);
   }
 
-  /** Creates the row if it is missing. Consumers lock it before they change the queue. */
-  static Feed lock(Transaction tx, long id, long start, String incarnation) {
-    return tx.find(LOCK.in(tx), Feed::read, id)
+  /** Creates the row if it is missing. Every replica locks it before it changes the queue. */
+  static ReadPosition lock(Transaction tx, long id, long start, String stamp) {
+    return tx.find(LOCK.in(tx), ReadPosition::read, id)
         .orElseGet(() -> {
-          // Deletion must either see this row, or be over before the first effect is queued.
+          // Retention must either see this row or finish first, or it could delete a queued event.
           tx.lock("deletion");
-          tx.change(CREATE, id, start, incarnation);
-          return tx.find(LOCK.in(tx), Feed::read, id).orElseThrow();
+          tx.change(CREATE, id, start, stamp);
+          return tx.find(LOCK.in(tx), ReadPosition::read, id).orElseThrow();
         });
   }
 
   /** Locks the row, or else keeps {@link #lock} from creating it until the transaction ends. */
   static void lockOrReserve(Transaction tx, long id) {
-    if (tx.find(LOCK.in(tx), Feed::read, id).isEmpty()) {
+    if (tx.find(LOCK.in(tx), ReadPosition::read, id).isEmpty()) {
       tx.lock("deletion");
     }
   }
@@ -179,9 +190,7 @@ final class SubscriptionFeedTable {
     tx.defer(MOVE.in(tx), id, position, queued);
   }
 
-  /**
-   * Records a definition, and the name by which to recognise it after a loss, which may be empty.
-   */
+  /** Records a definition. The name, which may be empty, identifies it if a restore loses it. */
   static void setKinds(Transaction tx, long id, Definition definition, String name, Instant now) {
     tx.defer(SET_KINDS, digest(definition), name, now.toEpochMilli(), id);
   }
@@ -206,7 +215,7 @@ final class SubscriptionFeedTable {
       Transaction tx,
       Subscription subscription,
       SubscriptionStore.Listed listed,
-      String incarnation,
+      String stamp,
       List<Effect> effects) {
     var kinds =
         effects.stream()
@@ -227,7 +236,7 @@ final class SubscriptionFeedTable {
         FOLLOW.replace("%s", listed.lastChangeQuery()),
         row -> new QueueStore.CaughtUp(subscription, row.flag(1)),
         subscription.id(),
-        incarnation,
+        stamp,
         effects.size(),
         TextArray.of(kinds, Kind::value),
         TextArray.of(flows, FlowId::value),
@@ -241,8 +250,8 @@ final class SubscriptionFeedTable {
     tx.exists(LOCK.in(tx), id);
   }
 
-  static void setIncarnation(Transaction tx, long id, String incarnation) {
-    tx.changeOne(SET_INCARNATION, incarnation, id);
+  static void setStamp(Transaction tx, long id, String stamp) {
+    tx.changeOne(SET_INCARNATION, stamp, id);
   }
 
   static List<Long> ids(Snapshot view) {
@@ -256,7 +265,7 @@ final class SubscriptionFeedTable {
     }
   }
 
-  /** The name is included so that a handover, which keeps the row, is recorded like new kinds. */
+  /** The name is included so that a rename, which keeps the row, is recorded like new kinds. */
   private static String digest(Definition definition) {
     return Digest.of(definition.name() + " " + String.join(" ", definition.kinds())).value();
   }

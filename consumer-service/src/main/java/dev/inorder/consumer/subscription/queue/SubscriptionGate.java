@@ -81,7 +81,11 @@ final class SubscriptionGate {
         : verdict;
   }
 
-  /** A range that never arrived was recorded if the subscription had any kind of its type. */
+  /**
+   * Whether the subscription has already dealt with these events. If they were deleted here, it has
+   * had those of the kinds that it had. If they never arrived, any kind of their type has made the
+   * whole range a miss.
+   */
   private static boolean isAccounted(Gone gone, String absent, List<String> had) {
     return gone.range.cause() == Miss.Cause.DELETED_AT_CONSUMER
         ? KindPatterns.coversAll(had, possibleKinds(gone, List.of(absent)))

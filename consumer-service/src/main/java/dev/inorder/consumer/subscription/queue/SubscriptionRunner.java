@@ -2,18 +2,12 @@ package dev.inorder.consumer.subscription.queue;
 
 import dev.inorder.consumer.subscription.activity.SenderLeases;
 import dev.inorder.consumer.subscription.definition.Definition;
-import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
-import dev.inorder.consumer.subscription.queue.QueueStore.Feed;
-import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
-import dev.inorder.consumer.subscription.queue.SubscriptionRunners.Sources;
-import dev.inorder.consumer.subscription.queue.SubscriptionRunners.SubscriptionEvent;
 import dev.inorder.event.Signature;
 import dev.inorder.kit.service.Loop;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -94,7 +88,7 @@ public final class SubscriptionRunner implements AutoCloseable {
     return subscription;
   }
 
-  /** Reads a source's next runs, or none if the source is unusable. */
+  /** Reads the next events of some flows, or none if the source is unusable. */
   public List<List<QueuedEvent>> next(QueueStore queue, QueueStore.Wanted wanted) {
     return context
         .sources
@@ -116,7 +110,7 @@ public final class SubscriptionRunner implements AutoCloseable {
     Optional.ofNullable(loop).ifPresent(Loop::wake);
   }
 
-  /** A successor keeps the ID, but may switch between a destination and SQL. */
+  /** A renamed subscription keeps the ID, but may switch between a destination and SQL. */
   boolean canRun(Subscription stored) {
     return stored.id() == subscription.id()
         && stored.definition().destination().isPresent() == sender.isPresent();
@@ -172,7 +166,7 @@ public final class SubscriptionRunner implements AutoCloseable {
     }
     var queues = context.sources.queues();
     var left = context.sources.each(queues, this::advance);
-    if (left.contains(Feed.AWAITING_WORKER)) {
+    if (left.contains(QueueProgress.AWAITING_WORKER)) {
       wait = AWAIT_WORKER;
     }
     if (sender.isPresent()) {
@@ -181,7 +175,9 @@ public final class SubscriptionRunner implements AutoCloseable {
       wait = Collections.min(List.of(wait, sender.get().send(queues)));
       reportPause(sender.get());
     }
-    return left.contains(Feed.BEHIND) || left.contains(Feed.REWOUND) ? Duration.ZERO : wait;
+    return left.contains(QueueProgress.BEHIND) || left.contains(QueueProgress.RESTORED)
+        ? Duration.ZERO
+        : wait;
   }
 
   /** An operator waits for a pause to be seen and to become idle, so neither awaits a tick. */
@@ -301,7 +297,7 @@ public final class SubscriptionRunner implements AutoCloseable {
     return true;
   }
 
-  private Feed advance(QueueStore queue) {
+  private QueueProgress advance(QueueStore queue) {
     if (outdated.contains(queue)) {
       queue.forgetFailures(subscription);
       outdated.remove(queue);
@@ -309,12 +305,12 @@ public final class SubscriptionRunner implements AutoCloseable {
     var attempts = sender.map(own -> own.finished(queue)).orElse(List.of());
     var feed = queue.advance(subscription, attempts, this::storedDefinition, context.sources);
     sender.ifPresent(own -> own.recorded(queue, attempts));
-    if (feed == Feed.REWOUND) {
+    if (feed == QueueProgress.RESTORED) {
       // What SQL workers wrote is in the same database, and was restored with it.
       if (sender.isPresent()) {
-        pause(Subscription.REWOUND);
+        pause(Subscription.RESTORED);
       }
-      queue.acceptRewind(subscription);
+      queue.acceptRestore(subscription);
     }
     return feed;
   }
@@ -344,53 +340,5 @@ public final class SubscriptionRunner implements AutoCloseable {
         && context.store.delete(subscription)) {
       context.changed.run();
     }
-  }
-
-  /**
-   * Sends the events of one {@link SubscriptionRunner}, which calls these methods from its loop.
-   */
-  public interface Sender extends AutoCloseable {
-    /** An event that a stray response may have acknowledged. */
-    record Doubt(QueueStore queue, Miss miss) {}
-
-    /** Looks for stray responses. The caller removes the doubts that it has recorded. */
-    Collection<Doubt> doubts();
-
-    /** Starts requests for the flows' next events, and returns when to call again at the latest. */
-    Duration send(List<QueueStore> queues);
-
-    /** The attempts that have ended. Their flows stay busy until they are {@link #recorded}. */
-    List<Attempt> finished(QueueStore queue);
-
-    void recorded(QueueStore queue, List<Attempt> attempts);
-
-    /** How many flows have events that were read, and whose attempts are not yet recorded. */
-    int inFlight();
-
-    /**
-     * Forgets events that were read and not yet sent, because the subscription may have changed. If
-     * its endpoint has, it also forgets all that it has learned about the old one.
-     */
-    void reset();
-
-    /** Why the receiver has asked to be sent nothing more, if it has since the last call. */
-    Optional<String> takeGone();
-
-    /** Whether this consumer's settings forbid the subscription's destination. */
-    boolean isRefused();
-
-    Optional<Condition> outage();
-
-    /** Replaces what it has learned about the endpoint. */
-    void setOutage(Optional<Condition> outage);
-
-    boolean hasBeenDownFor(Duration duration);
-
-    /** Starts the grace period for the requests in flight. */
-    void beginStop();
-
-    /** Waits for the grace period, then cancels the requests in flight. */
-    @Override
-    void close();
   }
 }

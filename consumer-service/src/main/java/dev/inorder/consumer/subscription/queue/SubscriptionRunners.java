@@ -2,9 +2,7 @@ package dev.inorder.consumer.subscription.queue;
 
 import static java.util.stream.Collectors.toSet;
 
-import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Subscription;
-import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
 import dev.inorder.kit.service.Loop;
 import java.time.Duration;
 import java.util.HashMap;
@@ -13,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * Keeps one {@link SubscriptionRunner} for each stored subscription, and removes the rows of
@@ -120,64 +117,5 @@ public final class SubscriptionRunners implements AutoCloseable {
       }
     }
     return wait;
-  }
-
-  /** The queues of all sources. */
-  public interface Sources {
-    /** Those that this process has opened. */
-    List<QueueStore> queues();
-
-    /** Also opens those that another consumer has added. */
-    List<QueueStore> discoverQueues();
-
-    /**
-     * Does the work on one source. A failure of the first source, which holds the subscriptions, is
-     * thrown. Any other source is reported as {@linkplain #unusable unusable} and gives no result.
-     */
-    <T> Optional<T> attempt(QueueStore queue, Function<QueueStore, T> work);
-
-    /** The additional sources that have failed lately, each with the cause. */
-    Map<String, String> unusable();
-
-    /** The results of {@link #attempt} for these queues. */
-    default <T> List<T> each(List<QueueStore> queues, Function<QueueStore, T> work) {
-      return queues.stream().flatMap(queue -> attempt(queue, work).stream()).toList();
-    }
-
-    /**
-     * Tells every source of the subscriptions that a restore has removed and that one source
-     * remembers. It returns whether all of them were reached, which a purge must wait for.
-     */
-    default boolean recordLost(QueueStore witness) {
-      var first = queues().getFirst();
-      var own = witness.lostFrom(first);
-      boolean hasReachedAll = true;
-      for (var loss : own.find()) {
-        own.record(loss);
-        var all = discoverQueues();
-        hasReachedAll &=
-            each(all, queue -> queue.lostFrom(first).record(loss)).size() == all.size()
-                && unusable().isEmpty();
-      }
-      return hasReachedAll;
-    }
-  }
-
-  /** What happens in the background, for logs and metrics. */
-  public sealed interface SubscriptionEvent {
-    /** These subscriptions exist now. */
-    record Loaded(List<Subscription> subscriptions) implements SubscriptionEvent {}
-
-    /** An attempt to send an event has ended. */
-    record Sent(Definition definition, Attempt attempt) implements SubscriptionEvent {}
-
-    /** The consumer has paused a subscription by itself. */
-    record Paused(String name, String reason) implements SubscriptionEvent {}
-
-    /** An endpoint is down for this reason, or is up again. */
-    record OutageChanged(String name, Optional<String> reason) implements SubscriptionEvent {}
-
-    /** A step of background work failed and is retried. */
-    record LoopFailed(Throwable cause) implements SubscriptionEvent {}
   }
 }

@@ -4,7 +4,7 @@ import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.consumer.subscription.queue.QueueStore.Selection;
 import dev.inorder.consumer.subscription.sender.Response.Backoff;
 import dev.inorder.consumer.subscription.sender.Response.Result;
-import dev.inorder.kit.service.SteadyClock.Elapsed;
+import dev.inorder.kit.service.Elapsed;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -43,7 +43,7 @@ public interface DestinationClient extends AutoCloseable {
   default void close() {}
 
   /** A destination for which this consumer lacks the settings. */
-  record Refused(String reason) implements DestinationClient {
+  record Forbidden(String reason) implements DestinationClient {
     @Override
     public Limits limits() {
       return new Limits(1, 1, 1);

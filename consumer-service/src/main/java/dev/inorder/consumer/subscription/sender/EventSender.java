@@ -5,17 +5,17 @@ import dev.inorder.consumer.subscription.definition.Definition.Webhook;
 import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.Subscription.Condition;
+import dev.inorder.consumer.subscription.queue.Attempt;
 import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.consumer.subscription.queue.QueueStore.Selection;
 import dev.inorder.consumer.subscription.queue.QueuedEvent;
-import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
+import dev.inorder.consumer.subscription.queue.Sender;
+import dev.inorder.consumer.subscription.queue.SubscriptionEvent;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunner;
-import dev.inorder.consumer.subscription.queue.SubscriptionRunner.Sender;
-import dev.inorder.consumer.subscription.queue.SubscriptionRunners.SubscriptionEvent;
 import dev.inorder.consumer.subscription.sender.Response.Result;
 import dev.inorder.event.SourceId;
+import dev.inorder.kit.service.Elapsed;
 import dev.inorder.kit.service.Mutex;
-import dev.inorder.kit.service.SteadyClock.Elapsed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,8 +31,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * Sends one subscription's events on up to {@code concurrency} virtual threads. A flow's next run
- * is read only after the success of its predecessor is on disk. No lock is held during I/O.
+ * Sends one subscription's events on up to {@code concurrency} virtual threads, in runs of
+ * consecutive events of a flow. A flow's next run is read only after the success of its predecessor
+ * is on disk. No lock is held during I/O.
  */
 final class EventSender implements Sender {
   /** Retries get at most this fraction of the concurrency, so that healthy flows keep the rest. */

@@ -1,7 +1,7 @@
 package dev.inorder.consumer.subscription.sender;
 
+import dev.inorder.consumer.subscription.queue.Attempt;
 import dev.inorder.consumer.subscription.queue.QueuedEvent;
-import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.inorder.consumer.subscription.sender;
 
+import dev.inorder.consumer.subscription.queue.Attempt;
 import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.consumer.subscription.queue.QueueStore.Selection;
 import dev.inorder.consumer.subscription.queue.QueueStore.Wanted;
 import dev.inorder.consumer.subscription.queue.QueuedEvent;
-import dev.inorder.consumer.subscription.queue.QueuedEvent.Attempt;
 import dev.inorder.event.FlowId;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -2,9 +2,9 @@ package dev.inorder.consumer.subscription.sender;
 
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.queue.QueuedEvent;
+import dev.inorder.consumer.subscription.queue.Sender;
+import dev.inorder.consumer.subscription.queue.SubscriptionEvent;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunner;
-import dev.inorder.consumer.subscription.queue.SubscriptionRunner.Sender;
-import dev.inorder.consumer.subscription.queue.SubscriptionRunners.SubscriptionEvent;
 import dev.inorder.consumer.subscription.sender.Response.Result;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.tracing.Tracing;

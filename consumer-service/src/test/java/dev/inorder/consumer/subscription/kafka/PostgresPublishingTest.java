@@ -97,7 +97,8 @@ class PostgresPublishingTest extends KafkaFixture {
 
   private List<String> readAsTheManualSays() throws Exception {
     return read(
-        Files.readString(Path.of("../docs/develop/repeats.md")).split("```(sql)?", -1)[1],
+        "CREATE TABLE stock ();"
+            + Files.readString(Path.of("../docs/develop/repeats.md")).split("```(sql)?", -1)[1],
         "SELECT 1 WHERE record_event(?, ?, ?, ?, ?, ?, ?, ?) IN ('new', 'history')",
         record ->
             Arrays.asList(

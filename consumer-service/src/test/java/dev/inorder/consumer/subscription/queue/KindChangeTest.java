@@ -127,6 +127,14 @@ class KindChangeTest extends KindFixture {
       apply(event("A", 2, "log.b", "{}"));
       eventually(() -> assertThat(receiver.steps()).contains("A1", "A2"));
 
+      // A time that is a year ahead is set to now, and keeps the kind until it has aged.
+      consumer.tables().change("UPDATE replica_kinds SET seen_at = seen_at + 31536000000");
+      var ahead =
+          "SELECT 1 FROM replica_kinds WHERE seen_at > "
+              + (System.currentTimeMillis() + 86_400_000);
+      eventually(() -> assertThat(consumer.tables().rows(ahead)).isEmpty());
+      assertThat(status("s").path("kinds")).hasSize(2);
+
       consumer.tables().change("UPDATE replica_kinds SET seen_at = 0 WHERE kinds LIKE '%log.b'");
       eventually(() -> assertThat(status("s").path("kinds")).hasSize(1));
     }

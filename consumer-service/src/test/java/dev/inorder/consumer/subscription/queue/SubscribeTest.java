@@ -220,6 +220,23 @@ class SubscribeTest extends TakeFixture {
   }
 
   @Test
+  void claimFromAYearAheadExpiresLikeAnyOther() throws SQLException {
+    declareAs("starting", "log.a,log.b");
+    declareAs("running", "log.a,log.b");
+    consumer
+        .tables()
+        .change(
+            "UPDATE subscription SET renewed_at = renewed_at + 31536000000,"
+                + " claims = jsonb_build_object('log.b', renewed_at + 31536000000)");
+    declareAs("running", "log.a");
+    assertThat(kinds("mail")).contains("log.b");
+
+    ageClaims();
+    declareAs("running", "log.a");
+    assertThat(kinds("mail")).isEqualTo("[\"log.a\"]");
+  }
+
+  @Test
   void kindsOutlastAnOutageAndThoseOfAPlainCallLastUntilAPut() throws SQLException {
     declare("'mail', '{log.plain,log.old}'");
     declareAs("running", "log.a,log.b,log.plain");

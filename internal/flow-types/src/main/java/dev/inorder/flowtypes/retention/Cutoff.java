@@ -1,13 +1,13 @@
 package dev.inorder.flowtypes.retention;
 
-import dev.inorder.flowtypes.retention.Cut.StoredStep;
-import dev.inorder.kit.service.SteadyClock.Elapsed;
+import dev.inorder.kit.service.Elapsed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 
 /**
  * Decides which events have outlived the retention period. An event that is dated in the future is
@@ -29,35 +29,40 @@ public record Cutoff(Instant now, Duration period) {
    */
   List<StoredStep> corrected(
       List<StoredStep> steps, LongFunction<Optional<StoredStep>> firstAfter) {
-    if (steps.stream().noneMatch(this::isInFuture)) {
+    var last = steps.stream().filter(this::isInFuture).mapToLong(StoredStep::position).max();
+    if (last.isEmpty()) {
       return steps;
     }
-    var later =
-        isInFuture(steps.getLast())
-            ? nextOrdinary(steps.getLast().key(), firstAfter)
-            : Optional.<StoredStep>empty();
-    List<StoredStep> corrected = new ArrayList<>();
-    for (var step : steps.reversed()) {
-      // Of a row with a whole flow, only the last event is later than the rows before it.
-      boolean endsRow = corrected.isEmpty() || corrected.getLast().key() != step.key();
-      later = endsRow && !isInFuture(step) ? Optional.of(step) : later;
-      corrected.add(isInFuture(step) ? step.withTime(later.orElse(step).at()) : step);
+    var followsAll = ordinaryAfter(last.getAsLong());
+    List<StoredStep> known = new ArrayList<>(steps);
+    if (steps.stream().noneMatch(followsAll)) {
+      next(steps.getLast().key(), followsAll, firstAfter).ifPresent(known::add);
     }
-    return corrected.reversed();
+    return steps.stream().map(step -> isInFuture(step) ? redated(step, known) : step).toList();
+  }
+
+  private StoredStep redated(StoredStep step, List<StoredStep> known) {
+    return step.withTime(
+        known.stream().filter(ordinaryAfter(step.position())).findFirst().orElse(step).at());
+  }
+
+  /** Archived flows are not listed in the order of their commits, so only the position tells. */
+  private Predicate<StoredStep> ordinaryAfter(long position) {
+    return step -> !isInFuture(step) && step.position() > position;
   }
 
   /**
    * The run of future events may be long, so the distance doubles until it is past that run, and
    * then halves.
    */
-  private Optional<StoredStep> nextOrdinary(
-      long after, LongFunction<Optional<StoredStep>> firstAfter) {
+  private static Optional<StoredStep> next(
+      long after, Predicate<StoredStep> wanted, LongFunction<Optional<StoredStep>> firstAfter) {
     Optional<StoredStep> found = Optional.empty();
     boolean isGrowing = true;
     long key = after;
     for (long distance = 1; distance > 0; distance = isGrowing ? distance * 2 : distance / 2) {
       var next = firstAfter.apply(key + distance - 1);
-      if (next.filter(this::isInFuture).isPresent()) {
+      if (next.filter(wanted.negate()).isPresent()) {
         key += distance;
       } else {
         found = next.isPresent() ? next : found;
@@ -65,7 +70,7 @@ public record Cutoff(Instant now, Duration period) {
       }
     }
     // The last step may have landed on the run's last event.
-    var next = firstAfter.apply(key);
-    return next.filter(step -> !isInFuture(step)).isPresent() ? next : found;
+    var next = firstAfter.apply(key).filter(wanted);
+    return next.isPresent() ? next : found;
   }
 }

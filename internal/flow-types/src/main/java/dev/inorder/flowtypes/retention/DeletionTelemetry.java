@@ -3,7 +3,7 @@ package dev.inorder.flowtypes.retention;
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.operations.Gauges;
 import dev.inorder.kit.operations.KitTelemetry;
-import dev.inorder.kit.operations.KitTelemetry.LogMembers;
+import dev.inorder.kit.operations.LogMembers;
 import io.micrometer.core.instrument.Counter;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -3,7 +3,7 @@ package dev.inorder.flowtypes.retention;
 import dev.inorder.event.FlowId;
 import dev.inorder.flowtypes.retention.DeletionLoop.Next;
 import dev.inorder.flowtypes.retention.DeletionLoop.Throttle;
-import dev.inorder.kit.service.Loop.IdleBackoff;
+import dev.inorder.kit.service.IdleBackoff;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,13 +1,9 @@
 package dev.inorder.flowtypes.retention;
 
 import dev.inorder.event.FlowId;
-import dev.inorder.flowtypes.retention.Cut.StoredStep;
 import dev.inorder.flowtypes.retention.DeletionLoop.Next;
 import dev.inorder.flowtypes.retention.DeletionLoop.Throttle;
 import dev.inorder.flowtypes.retention.DeletionStore.ScanPosition;
-import dev.inorder.kit.service.Setting;
-import dev.inorder.kit.service.Settings;
-import dev.inorder.types.internal.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -15,7 +11,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -88,35 +83,6 @@ public final class EventDeleter implements AutoCloseable {
     loops.forEach(DeletionLoop::stop);
     passes.cancel();
     loops.forEach(DeletionLoop::close);
-  }
-
-  /** The variable that says how long events are kept. */
-  public static final class RetentionSetting {
-    private static final Pattern FEW_MINUTES = Pattern.compile("([1-9]|1[0-9]|2[0-4]|36)\\h*m");
-
-    private RetentionSetting() {}
-
-    /** Nothing if the variable is unset, empty or {@code off}. */
-    public static Optional<Duration> read(Settings settings, String name) {
-      return settings
-          .find(name)
-          .filter(setting -> !setting.text().equalsIgnoreCase("off"))
-          .map(RetentionSetting::period);
-    }
-
-    private static Duration period(Setting setting) {
-      var text = setting.text();
-      var period =
-          Durations.parse(text)
-              .orElseThrow(
-                  () -> setting.invalid(Durations.ruleFor(text) + "; off keeps every event"));
-      if (FEW_MINUTES.matcher(text).matches()) {
-        setting.warn(
-            "is %d minutes, not months; write %1$dmin to silence this, or days for a longer period"
-                .formatted(period.toMinutes()));
-      }
-      return period;
-    }
   }
 
   /** Walks over the old events again and again, one transaction per step. */

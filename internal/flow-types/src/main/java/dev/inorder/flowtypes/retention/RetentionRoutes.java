@@ -5,14 +5,12 @@ import static java.util.Comparator.comparing;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.event.Base;
-import dev.inorder.flowtypes.retention.Cut.Hold;
-import dev.inorder.flowtypes.retention.Cut.StoredStep;
 import dev.inorder.flowtypes.retention.DeletionStore.ScanPosition;
 import dev.inorder.kit.http.Paging;
 import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
 import dev.inorder.kit.http.Timestamp;
 import dev.inorder.types.internal.Durations;
 import java.time.InstantSource;
@@ -105,7 +103,9 @@ public record RetentionRoutes(EventDeleter deleting, InstantSource clock) {
       items.add(
           addSum(json(hold), steps)
               .put("oldest", Timestamp.of(oldest.at()))
-              .put("flow_id", oldest.flow().value()));
+              .put("flow_id", oldest.flow().value())
+              .put("holder", hold.holder())
+              .put("advice", hold.advice()));
     });
     if (!windows.isEmpty()) {
       windows.getLast().next().ifPresent(place -> body.put("next", place.toString()));

@@ -1,10 +1,9 @@
 package dev.inorder.flowtypes.retention;
 
 import dev.inorder.event.FlowId;
-import dev.inorder.flowtypes.retention.Cut.StoredStep;
 import dev.inorder.storage.Dialect;
-import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Row;
+import dev.inorder.storage.Sql;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.List;

@@ -3,7 +3,6 @@ package dev.inorder.flowtypes.retention;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.event.FlowId;
-import dev.inorder.flowtypes.retention.Cut.StoredStep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,12 +26,28 @@ class CutoffTest {
     }
   }
 
+  @Test
+  void olderEventThatWasArchivedLaterDoesNotMakeAFutureOneOld() {
+    var list = List.of(step(1, 20, 365), step(2, 10, -30), step(3, 30, -1));
+
+    for (int window = 1; window <= list.size(); window++) {
+      var corrected =
+          cutoff.corrected(
+              list.subList(0, window),
+              key -> list.stream().filter(step -> step.key() > key).findFirst());
+      assertThat(corrected.getFirst().at()).isEqualTo(list.getLast().at());
+    }
+  }
+
+  private static StoredStep step(long key, long position, int days) {
+    return new StoredStep(key, position, 0, new FlowId("A"), 1, NOW.plus(Duration.ofDays(days)), 1);
+  }
+
   /** The list has a run of events from next year, and then one for each number of days from now. */
   private boolean isFirstOld(int run, int spacing, int... days) {
     List<StoredStep> list = new ArrayList<>();
     for (int i = 0; i < run + days.length; i++) {
-      var at = NOW.plus(Duration.ofDays(i < run ? 365 : days[i - run]));
-      list.add(new StoredStep((i + 1L) * spacing, i, 0, new FlowId("A"), i + 1, at, 1));
+      list.add(step((i + 1L) * spacing, i, i < run ? 365 : days[i - run]));
     }
     var corrected =
         cutoff.corrected(

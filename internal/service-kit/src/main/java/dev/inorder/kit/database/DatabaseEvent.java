@@ -36,7 +36,7 @@ public sealed interface DatabaseEvent {
   record Committed(int writes, Duration commit) implements DatabaseEvent {}
 
   /** A write was refused, since too many were waiting. */
-  record Refused() implements DatabaseEvent {}
+  record WriteRejected() implements DatabaseEvent {}
 
   /** One request was undone; those that shared its transaction were not touched. */
   record WriteUndone(Throwable cause) implements DatabaseEvent {}

@@ -2,9 +2,6 @@ package dev.inorder.kit.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
-import dev.inorder.kit.http.Route.Role;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +36,7 @@ record Guard(Supplier<Tokens> tokens) {
     if (grants.isEmpty()) {
       var detail =
           "the token is missing or unknown; send Authorization: Bearer with a token configured for this service";
-      throw new Refused(ProblemCode.UNAUTHORIZED.problem(detail));
+      throw new RequestRejected(ProblemCode.UNAUTHORIZED.problem(detail));
     }
     // A route without this parameter may be about any source, so no bound grant counts for it.
     var source = request.query().getOrDefault("source", "");
@@ -48,7 +45,7 @@ record Guard(Supplier<Tokens> tokens) {
             .filter(grant -> !grant.isBound() || grant.source().equals(source))
             .toList());
     if (!request.hasRole(needed)) {
-      throw new Refused(ProblemCode.FORBIDDEN.problem(refusal(needed, grants)));
+      throw new RequestRejected(ProblemCode.FORBIDDEN.problem(refusal(needed, grants)));
     }
   }
 

@@ -2,9 +2,6 @@ package dev.inorder.kit.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
-import dev.inorder.kit.http.Route.Role;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -80,8 +77,8 @@ public record PageFiles(Role role, String resources, String policy) {
     }
   }
 
-  private static Refused notFound() {
+  private static RequestRejected notFound() {
     var detail = "no such static file; " + PathSuggestions.SEE_INDEX;
-    return new Refused(ProblemCode.NOT_FOUND.problem(detail));
+    return new RequestRejected(ProblemCode.NOT_FOUND.problem(detail));
   }
 }

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.inorder.kit.database.ByteBudget;
-import dev.inorder.kit.http.Problem.Refused;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +37,7 @@ public record Paging(String list, int limit, Optional<String> after) {
   /**
    * Reads the two parameters.
    *
-   * @throws Refused if limit or cursor is not valid
+   * @throws RequestRejected if limit or cursor is not valid
    */
   public static Paging of(String list, Map<String, String> query) {
     int limit = Request.whole(query, LIMIT, 1, LARGEST_LIMIT).orElse(DEFAULT_LIMIT);
@@ -138,7 +137,7 @@ public record Paging(String list, int limit, Optional<String> after) {
     return key.matches("[0-9]{1,18}") ? Optional.of(Long.valueOf(key)) : Optional.empty();
   }
 
-  private static Refused notACursor() {
+  private static RequestRejected notACursor() {
     return Request.invalid(CURSOR, "must be a next_cursor returned by this list");
   }
 }

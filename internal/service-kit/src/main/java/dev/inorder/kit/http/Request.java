@@ -4,9 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
-import dev.inorder.kit.http.Route.Role;
 import java.net.URLDecoder;
 import java.time.Duration;
 import java.util.HashMap;
@@ -36,7 +33,8 @@ public final class Request {
    * Reads all but the body.
    *
    * @param encodedPath the parameters of the path by their names, still percent-encoded
-   * @throws Refused if the query has a parameter that the route does not know, or has one twice
+   * @throws RequestRejected if the query has a parameter that the route does not know, or has one
+   *     twice
    */
   public Request(Route route, Map<String, String> encodedPath, Head head, Body body) {
     this(encodedPath, head, body, query(head.query(), route.parameters()));
@@ -83,7 +81,7 @@ public final class Request {
   /**
    * A parameter that is a whole number, if it was given.
    *
-   * @throws Refused if it is none, or out of these bounds
+   * @throws RequestRejected if it is none, or out of these bounds
    */
   public Optional<Integer> whole(String name, int least, int most) {
     return whole(query, name, least, most);
@@ -184,8 +182,8 @@ public final class Request {
    * The JSON body, not yet parsed.
    *
    * @param limit bytes beyond which it is refused before it is read to its end
-   * @throws Refused if it is not JSON by its type, too long, too slow, or one too many at this
-   *     moment
+   * @throws RequestRejected if it is not JSON by its type, too long, too slow, or one too many at
+   *     this moment
    */
   public byte[] json(int limit) {
     body.requireJson();
@@ -196,7 +194,7 @@ public final class Request {
    * The body where it is JSON of a type of its own, as {@code application/cloudevents+json} is; not
    * yet parsed.
    *
-   * @throws Refused if it is too long, too slow, or one too many at this moment
+   * @throws RequestRejected if it is too long, too slow, or one too many at this moment
    */
   public Optional<byte[]> jsonOf(String type, int limit) {
     return body.isOf(type) ? Optional.of(body(limit)) : Optional.empty();
@@ -231,9 +229,9 @@ public final class Request {
   }
 
   /** Refuses the request for one fault of a parameter. */
-  public static Refused invalid(String parameter, String detail) {
+  public static RequestRejected invalid(String parameter, String detail) {
     var fault = new Problem.At("/" + parameter, detail);
-    return new Refused(
+    return new RequestRejected(
         ProblemCode.INVALID_REQUEST.problem(parameter + " " + detail).at(List.of(fault)));
   }
 
@@ -259,7 +257,7 @@ public final class Request {
     try {
       return URLDecoder.decode(part, UTF_8);
     } catch (IllegalArgumentException e) {
-      throw new Refused(Problem.ofWhole("the URL has invalid percent-encoding in " + part));
+      throw new RequestRejected(Problem.ofWhole("the URL has invalid percent-encoding in " + part));
     }
   }
 

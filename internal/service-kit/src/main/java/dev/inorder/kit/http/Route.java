@@ -3,9 +3,7 @@ package dev.inorder.kit.http;
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -111,46 +109,5 @@ public record Route(
 
   public static Route put(Role role, String path, Endpoint endpoint) {
     return new Route(role, "PUT", path, Set.of(), endpoint, Optional.empty());
-  }
-
-  /**
-   * What somebody may do (security.md, Access control). Every role but {@code FEED} and {@code
-   * METRICS} may read, too.
-   */
-  public enum Role {
-    /** No role at all: what whoever reaches the port may ask. */
-    ANYBODY,
-
-    /** Read {@code /metrics}, and nothing else. */
-    METRICS,
-    /** Look at everything. */
-    READ,
-
-    /** Commit steps of flows. */
-    WRITE,
-
-    /** Carry events, and what was applied. */
-    RELAY,
-
-    /** Fetch the feed as one reader, and nothing else. */
-    FEED,
-    /** Intervene: send again, apply, decide on schemas and sources, go on after a restore. */
-    OPERATE;
-
-    /** The role that a token can have by this word. */
-    static Optional<Role> parse(String word) {
-      return Arrays.stream(values())
-          .filter(role -> role != ANYBODY && role.word().equals(word))
-          .findFirst();
-    }
-
-    boolean mayDo(Role needed) {
-      boolean reads = this != FEED && this != METRICS;
-      return this == needed || (reads && (needed == READ || needed == METRICS));
-    }
-
-    public String word() {
-      return name().toLowerCase(Locale.ROOT);
-    }
   }
 }

@@ -3,7 +3,6 @@ package dev.inorder.kit.http;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.inorder.kit.database.Sha256;
-import dev.inorder.kit.http.Route.Role;
 import dev.inorder.kit.service.ServiceName;
 import java.security.MessageDigest;
 import java.util.ArrayList;

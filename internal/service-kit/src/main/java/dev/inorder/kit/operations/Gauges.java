@@ -1,7 +1,7 @@
 package dev.inorder.kit.operations;
 
+import dev.inorder.kit.service.Elapsed;
 import dev.inorder.kit.service.Mutex;
-import dev.inorder.kit.service.SteadyClock.Elapsed;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -1,31 +1,24 @@
 package dev.inorder.kit.operations;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.inorder.kit.database.DatabaseEvent;
-import dev.inorder.kit.http.server.Exchange.HttpEvent;
+import dev.inorder.kit.http.server.HttpEvent;
 import dev.inorder.kit.service.OldPeer;
 import dev.inorder.kit.service.Version;
 import dev.inorder.kit.tracing.Tracing;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.Meter;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
-import java.util.EnumMap;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ObjLongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.spi.LoggingEventBuilder;
 
 /** Turns what happens in the kit into log lines and metrics; the one place that does. */
 public final class KitTelemetry {
@@ -132,7 +125,7 @@ public final class KitTelemetry {
         recordings.accept(groups, writes);
         recordings.accept(commits, commit.toNanos());
       }
-      case DatabaseEvent.Refused() -> refused.increment();
+      case DatabaseEvent.WriteRejected() -> refused.increment();
       case DatabaseEvent.WriteUndone(var cause) -> {
         undone.increment();
         log.error("a write was rolled back", cause);
@@ -176,50 +169,6 @@ public final class KitTelemetry {
       }
       case HttpEvent.Failed(var method, var route, var cause) ->
           log.error("{} {} failed", method, route, cause);
-    }
-  }
-
-  /**
-   * Counters of one name, one for each word of a set. All of them are there from the start, so that
-   * a scrape also shows what has not come yet.
-   */
-  public static final class Tally<W extends Enum<W>> {
-    private final Map<W, Counter> counters;
-
-    /**
-     * Starts with every word at nothing.
-     *
-     * @param label under which a counter has its word
-     */
-    public Tally(MeterRegistry registry, String name, String label, Class<W> words) {
-      this.counters = new EnumMap<>(words);
-      for (var word : words.getEnumConstants()) {
-        counters.put(word, registry.counter(name, label, word.name().toLowerCase(Locale.ROOT)));
-      }
-    }
-
-    public void count(W word) {
-      requireNonNull(counters.get(word)).increment();
-    }
-  }
-
-  /**
-   * What a line of the log is about. In JSON each of these is a member of its own, by the same name
-   * in every program; people read the text, which has to name them, too.
-   */
-  public static final class LogMembers {
-    private LogMembers() {}
-
-    /** Has a line be about an event, and about its trace where that is known. */
-    public static LoggingEventBuilder of(
-        LoggingEventBuilder line, String flowId, String eventId, Optional<String> traceId) {
-      var event = of(line, flowId).addKeyValue("event_id", eventId);
-      return traceId.map(trace -> event.addKeyValue("trace_id", trace)).orElse(event);
-    }
-
-    /** Has a line be about a flow. */
-    public static LoggingEventBuilder of(LoggingEventBuilder line, String flowId) {
-      return line.addKeyValue("flow_id", flowId);
     }
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.inorder.kit.http.Route.Role;
 import dev.inorder.kit.http.server.HttpServer;
 import java.io.IOException;
 import java.net.URI;

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.IntNode;
-import dev.inorder.kit.http.Problem.Refused;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +28,7 @@ class PagingTest {
             Map.of("after_seq", "7"),
             Map.of("flow_id", "A", "after_seq", "-1"),
             Map.of("flow_id", "A", "after_seq", "7", "state", "applied"))) {
-      assertThatThrownBy(() -> Paging.of("inbox", query)).isInstanceOf(Refused.class);
+      assertThatThrownBy(() -> Paging.of("inbox", query)).isInstanceOf(RequestRejected.class);
     }
   }
 
@@ -124,7 +123,7 @@ class PagingTest {
   private static void assertThatItIsRefused(String pointer, ThrowingCallable call) {
     assertThatThrownBy(call)
         .isInstanceOfSatisfying(
-            Refused.class,
+            RequestRejected.class,
             refused -> {
               assertThat(refused.problem().status()).isEqualTo(400);
               assertThat(refused.problem().code()).isEqualTo("invalid_request");

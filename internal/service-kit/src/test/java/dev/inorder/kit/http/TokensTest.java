@@ -2,7 +2,6 @@ package dev.inorder.kit.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.inorder.kit.http.Route.Role;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

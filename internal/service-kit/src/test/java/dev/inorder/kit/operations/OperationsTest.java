@@ -3,7 +3,7 @@ package dev.inorder.kit.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.kit.database.DatabaseEvent;
-import dev.inorder.kit.http.server.Exchange.HttpEvent;
+import dev.inorder.kit.http.server.HttpEvent;
 import dev.inorder.kit.http.server.HttpServer;
 import dev.inorder.kit.service.Version;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.inorder.kit.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inorder.kit.http.Entrance.EntranceSettings;
+import dev.inorder.kit.http.EntranceSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.inorder.storage.postgres;
 
+import dev.inorder.kit.service.Linger;
 import dev.inorder.kit.service.Loop;
-import dev.inorder.kit.service.Loop.Linger;
 import dev.inorder.storage.Dialect;
 import dev.inorder.storage.SqlFailure;
 import dev.inorder.storage.Statements;

@@ -12,17 +12,10 @@ import dev.inorder.storage.postgres.schema.Requirements;
 import dev.inorder.storage.postgres.schema.Sequences;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLWarning;
-import java.sql.Statement;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Makes the tables of a service, or brings them up to date. */
 record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
@@ -261,41 +254,5 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
   @Override
   public String toString() {
     return PostgresUrl.name(url);
-  }
-
-  /** Passes on a statement's warnings while it runs. The driver adds them as they arrive. */
-  public static final class LiveWarnings implements AutoCloseable {
-    private static final Duration INTERVAL = Duration.ofMillis(200);
-
-    private final ScheduledExecutorService timer =
-        Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
-    private final Statement statement;
-    private final Consumer<String> listener;
-    private @Nullable SQLWarning last;
-
-    public LiveWarnings(Statement statement, Consumer<String> listener) {
-      this.statement = statement;
-      this.listener = listener;
-      var unused =
-          timer.scheduleWithFixedDelay(this::passOn, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
-    }
-
-    private void passOn() {
-      try {
-        var next = last == null ? statement.getWarnings() : last.getNextWarning();
-        for (; next != null; next = next.getNextWarning()) {
-          last = next;
-          listener.accept(String.valueOf(next.getMessage()));
-        }
-      } catch (SQLException e) {
-        // The statement's own thread reports why it failed.
-      }
-    }
-
-    @Override
-    public void close() {
-      timer.close();
-      passOn();
-    }
   }
 }

@@ -1,8 +1,8 @@
 package dev.inorder.storage.service;
 
 import dev.inorder.kit.database.ByteBudget;
-import dev.inorder.storage.Dialect.Sql;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Sql;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.List;

@@ -81,7 +81,7 @@ final class GroupWriter implements AutoCloseable {
     }
     requireOpen();
     if (!queue.offer(pending)) {
-      events.accept(new DatabaseEvent.Refused());
+      events.accept(new DatabaseEvent.WriteRejected());
       throw new StorageUnavailable("the write queue is full");
     }
     if (finished) {

@@ -202,7 +202,7 @@ class GroupWriterTest {
       }
       await().until(() -> refused.get() == beyond);
       assertThat(database.waitingWrites()).isEqualTo(QUEUE);
-      assertThat(events).filteredOn(new DatabaseEvent.Refused()::equals).hasSize(beyond);
+      assertThat(events).filteredOn(new DatabaseEvent.WriteRejected()::equals).hasSize(beyond);
       gate.countDown();
       await().until(() -> names(database).size() == QUEUE);
       assertThat(refused).hasValue(beyond);

@@ -27,7 +27,7 @@ record OpenSpans(long top, List<Span> spans) {
     }
   }
 
-  /** A run without a text is the only one, and {@code top} is its end. */
+  /** Reads the text in the feed's last row. An empty one means no spans up to that run's end. */
   static OpenSpans parse(String text, long endOfRun) {
     if (text.isEmpty()) {
       return new OpenSpans(endOfRun, List.of());

@@ -1,7 +1,7 @@
 package dev.inorder.producer.feed.postgres;
 
 import dev.inorder.kit.service.Loop;
-import dev.inorder.producer.feed.FeedHead.Numbering;
+import dev.inorder.producer.feed.Numbering;
 import dev.inorder.producer.feed.postgres.OpenSpans.Run;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Row;
@@ -20,6 +20,9 @@ import java.util.concurrent.locks.ReentrantLock;
  * shows, in the order of the positions. That keeps each flow's order, because a flow's next event
  * is appended only after the one before is committed. Any replica may number: of two that do so at
  * once, one violates the primary key and runs again.
+ *
+ * <p>A run is a range of consecutive positions, and is one row of {@code feed_run}. A hole is a
+ * range between two runs. It is open while a transaction can still fill it; see {@link OpenSpans}.
  */
 public final class SharedNumbering implements Numbering {
   /** Positions that one statement looks at. */
@@ -76,7 +79,11 @@ public final class SharedNumbering implements Numbering {
 
   private static final String IN_HOLES = RUNS.formatted(HOLES_BETWEEN, "");
 
-  /** A base that was brought back has had its number. */
+  /**
+   * Finds committed events that have no number although their holes are no longer open. It leaves
+   * out a base that a refill has put into the outbox, because the deleted events that it stands for
+   * have had their numbers, and readers would get it out of order.
+   */
   private static final String STRANDED =
       RUNS.formatted(
           HOLES_BETWEEN,
@@ -97,7 +104,8 @@ public final class SharedNumbering implements Numbering {
       """;
 
   /**
-   * The holes of an open span are found by the runs around them, and the last run has the state.
+   * A run stays if a hole beside it may still be open, because holes are found by the runs around
+   * them. The last run stays too, because it has the last number.
    */
   private static final String FORGET =
       """
@@ -242,7 +250,7 @@ public final class SharedNumbering implements Numbering {
     return new Pass(state, head, open.top() < state.lastPosition, swept);
   }
 
-  /** The runs after the top. The state alone shows whether there is at most one position. */
+  /** The runs after the highest numbered position. A single new position needs no query. */
   private static List<Run> tail(Transaction tx, State state) {
     long next = state.open.top() + 1;
     if (state.lastPosition > next) {
@@ -282,9 +290,10 @@ public final class SharedNumbering implements Numbering {
   }
 
   /**
-   * Schedules the search for events in closed holes of the feed. An older replica leaves them there
-   * if the outbox's sequence is cached or was set back. The search runs in parts, from the start of
-   * the process on, and rests longer the more parts it had.
+   * Schedules the search for events in holes that are no longer open, which no reader would ever
+   * get. An earlier release can commit one there if the outbox's sequence is cached or was set
+   * back, and so hands out a low position late. The search runs in parts, from the start of the
+   * process on, and rests longer the more parts it had.
    */
   static final class HoleSweep {
     private static final Duration REST_PER_PART = Duration.ofMinutes(1);

@@ -2,8 +2,8 @@ package dev.inorder.producer.relay.postgres;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Snapshot.Visibility;
+import dev.inorder.storage.TextArray;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,9 +1,9 @@
 package dev.inorder.producer.relay.postgres;
 
 import dev.inorder.producer.relay.DispatchPolicy.RetryCounts.Queue;
-import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.TextArray;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.EnumMap;

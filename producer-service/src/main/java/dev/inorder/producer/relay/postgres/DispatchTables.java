@@ -1,9 +1,10 @@
 package dev.inorder.producer.relay.postgres;
 
 import dev.inorder.event.FlowId;
+import dev.inorder.producer.continuity.LateCommit;
+import dev.inorder.producer.continuity.LateMarkTable;
 import dev.inorder.producer.model.FlowSituation.DeliveryStatus;
 import dev.inorder.producer.relay.Dispatch;
-import dev.inorder.producer.relay.Dispatch.Claim.LateMark;
 import dev.inorder.producer.relay.Dispatch.Report;
 import dev.inorder.producer.relay.DispatchPolicy;
 import dev.inorder.producer.relay.DispatchPolicy.RetryCounts;
@@ -42,11 +43,11 @@ final class DispatchTables {
   private static final String OPEN =
       DispatchState.SELECT.formatted(
           """
-          , (SELECT typed_events = 0 FROM consumer_position WHERE one = 1),
-          (SELECT min(position) FROM dispatch_wakeup) IS NOT NULL,
-          (SELECT sum(in_flight) FROM dispatch_turn WHERE in_flight > 0 AND ready_at + 0 > (SELECT ?)),
-          (SELECT min(ready_at) FROM dispatch_turn WHERE queue = 'ordinary' AND ready_at > (SELECT ?)) IS NOT NULL,
-          (SELECT true FROM outbox_unqueued WHERE one = 1),
+          , (SELECT typed_events = 0 FROM consumer_position WHERE one = 1) AS must_hold_typed,
+          (SELECT min(position) FROM dispatch_wakeup) IS NOT NULL AS has_wakeups,
+          (SELECT sum(in_flight) FROM dispatch_turn WHERE in_flight > 0 AND ready_at + 0 > (SELECT ?)) AS in_flight,
+          (SELECT min(ready_at) FROM dispatch_turn WHERE queue = 'ordinary' AND ready_at > (SELECT ?)) IS NOT NULL AS has_distant_turn,
+          (SELECT true FROM outbox_unqueued WHERE one = 1) AS has_unqueued,
           """
               + LateMarkTable.LATEST);
 
@@ -96,16 +97,16 @@ final class DispatchTables {
       long inFlight,
       boolean hasDistantTurn,
       boolean hasUnqueued,
-      Optional<LateMark> late) {
+      Optional<LateCommit> late) {
     static Opened read(Row row) {
       return new Opened(
           DispatchState.read(row),
-          row.flag(11),
-          row.flag(12),
-          row.integer(13),
-          row.flag(14),
-          row.flag(15),
-          LateMarkTable.read(row, 16));
+          row.flag("must_hold_typed"),
+          row.flag("has_wakeups"),
+          row.integer("in_flight"),
+          row.flag("has_distant_turn"),
+          row.flag("has_unqueued"),
+          LateMarkTable.read(row));
     }
   }
 
@@ -207,8 +208,9 @@ final class DispatchTables {
     return opened.inFlight >= Dispatch.IN_FLIGHT_LIMIT;
   }
 
-  Optional<LateMark> lateMark() {
-    return opened.late;
+  /** Records the late event at a position, unless that is 0, and returns the latest such event. */
+  Optional<LateCommit> lateCommit(long position) {
+    return position == 0 ? opened.late : LateMarkTable.add(tx, position, now).or(() -> opened.late);
   }
 
   boolean holdsTyped() {

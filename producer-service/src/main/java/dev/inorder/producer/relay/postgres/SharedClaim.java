@@ -5,18 +5,18 @@ import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
 import dev.inorder.event.FlowId;
+import dev.inorder.producer.continuity.LateCommit;
 import dev.inorder.producer.model.OutboxEntry;
 import dev.inorder.producer.relay.ClaimOrder;
 import dev.inorder.producer.relay.ClaimOrder.Batch;
 import dev.inorder.producer.relay.Dispatch;
-import dev.inorder.producer.relay.Dispatch.Claim.LateMark;
 import dev.inorder.producer.relay.DispatchPolicy.RetryCounts;
 import dev.inorder.producer.relay.DispatchPolicy.RetryCounts.Queue;
 import dev.inorder.producer.relay.postgres.LeaseTable.LeaseId;
 import dev.inorder.producer.relay.postgres.TurnTable.Turn;
 import dev.inorder.producer.store.OutboxTable;
-import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Snapshot.Visibility;
+import dev.inorder.storage.TextArray;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -145,10 +145,8 @@ final class SharedClaim extends Batch {
   }
 
   /** Call once, after the claim is filled. */
-  Optional<LateMark> markLateEvent() {
-    return latePosition == 0
-        ? schedule.lateMark()
-        : LateMarkTable.add(schedule.tx, latePosition, schedule.now).or(schedule::lateMark);
+  Optional<LateCommit> noteLateCommit() {
+    return schedule.lateCommit(latePosition);
   }
 
   private boolean mayRead(int reads, int upTo) {

@@ -2,9 +2,10 @@ package dev.inorder.producer.relay.postgres;
 
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.database.StorageUnavailable;
-import dev.inorder.kit.service.Loop.IdleBackoff;
+import dev.inorder.kit.service.Elapsed;
+import dev.inorder.kit.service.IdleBackoff;
 import dev.inorder.kit.service.Signal;
-import dev.inorder.kit.service.SteadyClock.Elapsed;
+import dev.inorder.producer.continuity.LateCommit;
 import dev.inorder.producer.model.FlowReport;
 import dev.inorder.producer.model.FlowSituation.DeliveryStatus;
 import dev.inorder.producer.model.OutboxEntry;
@@ -85,7 +86,7 @@ public final class SharedDispatch implements Dispatch {
   private record Claimed(
       LeaseId id,
       List<OutboxEntry> entries,
-      Optional<Claim.LateMark> late,
+      Optional<LateCommit> late,
       Seen seen,
       boolean isQueueing) {}
 
@@ -123,7 +124,8 @@ public final class SharedDispatch implements Dispatch {
     }
     var entries = claim.finish();
     schedule.noteAsked();
-    return new Claimed(id, entries, claim.markLateEvent(), schedule.close(), schedule.isQueueing());
+    return new Claimed(
+        id, entries, claim.noteLateCommit(), schedule.close(), schedule.isQueueing());
   }
 
   @Override

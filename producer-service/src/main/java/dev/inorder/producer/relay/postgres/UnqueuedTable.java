@@ -61,7 +61,7 @@ public final class UnqueuedTable {
 
   private UnqueuedTable() {}
 
-  private record Stored(boolean isClosed, boolean areWritersKnown, boolean haveWritersEnded) {}
+  private record Switch(boolean isClosed, boolean areWritersKnown, boolean haveWritersEnded) {}
 
   /** Lets appends leave out their rows, unless a relay has been at work lately. */
   public static void open(Transaction tx, Instant now) {
@@ -75,7 +75,7 @@ public final class UnqueuedTable {
    * @return false if it has to wait for transactions that are still open
    */
   static boolean queueSome(Transaction tx) {
-    var stored = tx.one(FIND, row -> new Stored(row.flag(1), row.flag(2), row.flag(3)));
+    var stored = tx.one(FIND, row -> new Switch(row.flag(1), row.flag(2), row.flag(3)));
     if (!stored.isClosed) {
       tx.defer(CLOSE);
       LOG.info(

@@ -1,13 +1,13 @@
 package dev.inorder.producer.relay.sqlite;
 
 import dev.inorder.event.FlowId;
+import dev.inorder.kit.service.Elapsed;
 import dev.inorder.kit.service.Mutex;
 import dev.inorder.kit.service.Signal;
 import dev.inorder.kit.service.SteadyClock;
-import dev.inorder.kit.service.SteadyClock.Elapsed;
 import dev.inorder.producer.model.FlowSituation.DeliveryStatus;
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.model.Receipt;
 import dev.inorder.producer.relay.Dispatch;
 import dev.inorder.producer.relay.Dispatch.Claim;
 import dev.inorder.producer.relay.Dispatch.Report;

@@ -3,7 +3,7 @@ package dev.inorder.relay.transport.kafka;
 import dev.inorder.event.Limits;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.RelayEvent;
-import dev.inorder.relay.transport.TransportReader.Transport;
+import dev.inorder.relay.transport.Transport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,6 +15,7 @@ import dev.inorder.storage.sqlite.SqliteDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -199,6 +200,14 @@ class RecoveryAfterDeletionTest extends CommandStack {
   }
 
   @Test
+  void deletedEventFromAYearAheadHidesNoReuseOfItsSeq() throws Exception {
+    loseOldEvent(Instant.now().plus(Duration.ofDays(365)));
+
+    assertThat(deliver("new", Instant.now().plusSeconds(3600))).contains("duplicate");
+    awaitText(consumer, "/metrics", "inorder_flows_doubtful 1");
+  }
+
+  @Test
   void lateCopyIsNotDoubtfulAlthoughItsSuccessorWaitedForTheLock() throws Exception {
     var committedAt = loseOldEvent();
     assertThat(deliver("waited", 2, "closed", committedAt.minusSeconds(5))).startsWith("202");
@@ -228,9 +237,12 @@ class RecoveryAfterDeletionTest extends CommandStack {
    * commit time.
    */
   private Instant loseOldEvent() throws IOException {
+    return loseOldEvent(Instant.now().minusSeconds(3600));
+  }
+
+  private Instant loseOldEvent(Instant committedAt) throws IOException {
     advance("L", "L1", "log.noted", "");
     awaitJson(consumer, "/projection/L", "'last_seq':1");
-    var committedAt = Instant.now().minusSeconds(3600);
     assertThat(deliver("lost", committedAt)).startsWith("202");
     awaitJson(consumer, "/projection/D", "'last_seq':1");
     advance("L", "L2", "log.noted", "");

@@ -16,6 +16,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -79,13 +80,13 @@ class TopicsCommandTest {
       var topic = new ScratchTopic(broker, "shop").create();
       var consumer = sendOneEvent(served, "{\"kafka\":{\"topic\":\"shop\"}}");
       await().until(() -> !topic.records().isEmpty());
-      var rebuild = "subscriptions rebuild events --reason r ";
+      var rebuild = "subscriptions rebuild events --reason r --marks-outdated ";
 
       assertThat(refused(rebuild + "--empty-with false", 1)).contains("--consumer-group");
       assertThat(refused(rebuild + "--empty-with false --consumer-group stock", 2))
           .contains("check its name");
       refused("subscriptions pause events --reason r --consumer-group stock", 2);
-      assertThat(run(rebuild + "--dry-run")).contains("needs --reader-done", "outdated");
+      assertThat(run(rebuild + "--dry-run")).contains("needs --reader-done");
       assertThat(consumer.get("/subscriptions/events").body().has("idle")).isFalse();
 
       commitOffset(topic, 0);
@@ -98,6 +99,12 @@ class TopicsCommandTest {
       commitOffset(topic, 1);
       assertThat(refused(rebuild + "--emptied --consumer-group stock", 1))
           .contains("empty them again");
+      var unmarked = rebuild.replace("--marks-outdated ", "");
+      assertThat(run(unmarked + "--dry-run")).contains("needs --marks-outdated");
+      for (var way :
+          List.of("--empty-with false --consumer-group stock --yes", "--emptied --reader-done")) {
+        assertThat(refused(unmarked + way, 1)).contains("add --marks-outdated");
+      }
       assertThat(run(rebuild + "--empty-with true --consumer-group stock")).contains("resumed");
       await().until(() -> topic.records().size() == 2);
     }
@@ -115,7 +122,8 @@ class TopicsCommandTest {
 
       assertThat(refused(rebuild + "false --yes", 1)).contains("restart the receiver");
       assertThat(refused(rebuild + "false --consumer-group stock", 2)).contains("Kafka");
-      assertThat(run(rebuild + "true --reader-done")).contains("outdated", "resumed");
+      assertThat(refused(rebuild + "false --reader-done", 1)).contains("add --marks-outdated");
+      assertThat(run(rebuild + "true --reader-done --marks-outdated")).contains("resumed");
     }
   }
 

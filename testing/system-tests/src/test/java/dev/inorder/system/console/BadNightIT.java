@@ -3,10 +3,7 @@ package dev.inorder.system.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.TestSize;
-import dev.inorder.system.CommandRun;
-import dev.inorder.system.api.ServedNode;
 import java.io.IOException;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The console of a node that only reads, while its handlers fail, skip and miss events. */
@@ -117,15 +114,5 @@ class BadNightIT extends NetworkPageTest {
     eventually(() ->
         assertThat(browser.find(row(flow) + " [aria-label^=charge]").getAccessibleName())
             .isEqualTo("charge: " + cells));
-  }
-
-  private static String explain(ServedNode node, String flow) {
-    return run(node, "explain --source=orders " + flow).ok();
-  }
-
-  private static CommandRun run(ServedNode node, String command) {
-    var places =
-        " --producer=%s --consumer=%s".formatted(node.producer().url(), node.consumer().url());
-    return CommandRun.execute(List.of((command + places).split(" ")));
   }
 }

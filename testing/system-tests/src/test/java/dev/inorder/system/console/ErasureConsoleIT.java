@@ -40,7 +40,8 @@ class ErasureConsoleIT extends NetworkPageTest {
     elapsed.set(Duration.ofHours(2));
     open(orders, "");
     click("#retention summary");
-    awaitText("#retention", "kept for 60 min", "Held back by reader stock");
+    awaitText(
+        "#retention", "kept for 60 min", "Held back by reader stock", "It has not applied them.");
     assertThatAllCanUseItOnAnyScreen();
 
     refused.clear();

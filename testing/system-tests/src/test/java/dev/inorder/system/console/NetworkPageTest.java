@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.inorder.launcher.client.Client;
+import dev.inorder.system.CommandRun;
 import dev.inorder.system.api.ServedNode;
 import dev.inorder.system.experiment.Tables;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -38,6 +40,9 @@ abstract class NetworkPageTest extends PageTest {
 
   /** The webhook fails for a request that contains one of these. */
   final Set<String> refused = ConcurrentHashMap.newKeySet();
+
+  /** The requests that the webhook has accepted. */
+  final List<String> accepted = new CopyOnWriteArrayList<>();
 
   /** How far the nodes' clock is ahead. */
   final AtomicReference<Duration> elapsed = new AtomicReference<>(Duration.ZERO);
@@ -58,6 +63,7 @@ abstract class NetworkPageTest extends PageTest {
   void reset(@TempDir Path empty) {
     folder = empty;
     refused.clear();
+    accepted.clear();
     elapsed.set(Duration.ZERO);
     browser.show(1280, 900, "light");
     browser.complaints();
@@ -163,6 +169,16 @@ abstract class NetworkPageTest extends PageTest {
     browser.open(node.node().consoleUrl() + "/console/" + address);
   }
 
+  static CommandRun run(ServedNode node, String command) {
+    var places =
+        " --producer=%s --consumer=%s".formatted(node.producer().url(), node.consumer().url());
+    return CommandRun.execute(List.of((command + places).split(" ")));
+  }
+
+  static String explain(ServedNode node, String flow) {
+    return run(node, "explain --source=orders " + flow).ok();
+  }
+
   static String onMap(String side, String name) {
     return "#map .%s li[data-name='%s']".formatted(side, name);
   }
@@ -184,7 +200,11 @@ abstract class NetworkPageTest extends PageTest {
 
   private void receive(HttpExchange exchange) throws IOException {
     var body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
-    respond(exchange, refused.stream().anyMatch(body::contains) ? 500 : 200, MARKUP);
+    boolean isRefused = refused.stream().anyMatch(body::contains);
+    if (!isRefused) {
+      accepted.add(body);
+    }
+    respond(exchange, isRefused ? 500 : 200, MARKUP);
   }
 
   private static void respond(HttpExchange exchange, int status, String body) throws IOException {

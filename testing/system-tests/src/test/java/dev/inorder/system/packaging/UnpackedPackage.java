@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The result of {@code make dist}: read-only, behind a symlink, without Maven or a checkout. */
@@ -59,7 +58,8 @@ final class UnpackedPackage implements AutoCloseable {
       var serving = Pattern.compile("(?m)^" + linePrefix + ".*serving (http\\S+)\n");
       return StackTest.await()
           .atMost(Duration.ofMinutes(2))
-          .until(() -> serving.matcher(Files.readString(log)), Matcher::find)
+          .until(() -> Files.readString(log), output -> serving.matcher(output).find())
+          .transform(output -> serving.matcher(output).results().findFirst().orElseThrow())
           .group(1);
     }
   }

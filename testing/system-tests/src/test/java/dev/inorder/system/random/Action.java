@@ -34,6 +34,7 @@ enum Action {
   SUBSCRIBE_LATE(world -> world.operator.subscribeLate(world.anyOf(world.inboxes()))),
   REPLAY(world -> world.operator.replay(world.anyOf(world.subscribers()))),
   CANCEL_REPLAY(world -> world.operator.cancelReplay(world.anyOf(world.subscribers()))),
+  RETRY_ALL(world -> world.operator.retryAll(world.subscribers())),
   PAUSE_SUBSCRIPTION(Action::pauseSubscription),
   RENAME_SUBSCRIPTIONS(Action::renameSubscriptions),
   CHANGE_TYPE(Action::changeType),

@@ -20,11 +20,11 @@ enum CursorCrash {
   BEFORE_COMMIT_WITH_CURSOR_FIRST(
       """
       RULE commit the cursor without the events
-      CLASS dev.inorder.consumer.upstream.SqlPageIntake
-      METHOD store
+      CLASS dev.inorder.consumer.upstream.PageRule
+      METHOD isPassedOver
       AT ENTRY
       IF true
-      DO return
+      DO return true
       ENDRULE
       """
           + halt("UpstreamStore", "keep", "!$2.entries().isEmpty()"));

@@ -146,6 +146,23 @@ final class Operator {
     stage.post(consumer.get(), path + "/resume", Stage.SIGNATURE);
   }
 
+  /**
+   * Retries all failing flows beside live handlers, until it has met one. It changes no outcome.
+   */
+  void retryAll(List<Subscriber> subscribers) {
+    stage
+        .await("a failing flow is retried")
+        .until(() -> {
+          stage.applications().forEach(Application::burst);
+          return subscribers.stream()
+                  .map(each ->
+                      each.inbox().consumer().get().post(each.path("retry"), Stage.SIGNATURE))
+                  .mapToLong(reply -> reply.body().path("done").asLong())
+                  .sum()
+              > 0;
+        });
+  }
+
   private void awaitCancelled(Subscriber subscriber, String request) {
     stage
         .await("no replayed event is queued")

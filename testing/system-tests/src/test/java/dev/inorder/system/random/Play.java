@@ -2,6 +2,7 @@ package dev.inorder.system.random;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.fixtures.HangWatchdog;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -80,6 +81,7 @@ final class Play {
   }
 
   void note(String step) {
+    HangWatchdog.stepBegins();
     history.add(step);
     System.out.println("step: " + Instant.now() + " " + step);
   }

@@ -82,10 +82,7 @@ final class Readers implements AutoCloseable {
     longestMessage = length;
   }
 
-  /**
-   * Empties the readers' tables and marks {@code seen} as outdated, after they have read all that
-   * they were given.
-   */
+  /** Empties the readers' tables, after they have read all that they were given. */
   void empty() throws Exception {
     for (var name : subscriptions()) {
       forgotten.put(name, received(name).size());

@@ -166,6 +166,36 @@ final class Shop implements AutoCloseable {
     requireNonNull(expected.get(flow)).add(skipped);
   }
 
+  /** The restore undoes a group's skip, so its events fail again, and arrive once retried. */
+  void restoreSkippedGroup() throws Exception {
+    verify();
+    limitMessages(SMALL_MESSAGE);
+    var large = new TreeMap<String, String>();
+    FLOWS.forEach(flow -> large.put(flow, append(flow, "log.noted", "x".repeat(SMALL_MESSAGE))));
+    awaitStatus("failing_flows", String.valueOf(FLOWS.size()));
+    var restore =
+        backUp(() -> {
+          awaitStatus("skipped", "");
+          limitMessages(1 << 20);
+          act("retry", Stage.SIGNATURE);
+        });
+    for (var name : readers.subscriptions()) {
+      shop.run("subscriptions", "pause", name, "--reason=test", "--timeout=120");
+      var path = "/subscriptions/" + name;
+      var group = shop.consumer().get(path + "/errors").body().at("/items/0/group").asText();
+      var dryRun = Stage.signed("\"group\":\"%s\",\"dry_run\":true".formatted(group));
+      var plan = shop.consumer().post(path + "/skip", dryRun).body().path("plan").asText();
+      shop.run(
+          "subscriptions", "skip", name, "--reason=test", "--group=" + group, "--plan=" + plan);
+    }
+    awaitStatus("skipped", String.valueOf(FLOWS.size()));
+    act("resume", Stage.SIGNATURE);
+    appendToEachFlow();
+    verify();
+    restore.run();
+    large.forEach((flow, payload) -> requireNonNull(expected.get(flow)).add(payload));
+  }
+
   /** After the restore, events that the readers have had are waiting again. */
   void replayBeforeKnownEvents() throws Exception {
     restoreKnownEvents(() -> replay(anyFlow()));
@@ -221,7 +251,14 @@ final class Shop implements AutoCloseable {
     FLOWS.forEach(this::expectHistory);
     appendToEachFlow();
     for (var name : readers.subscriptions()) {
-      shop.run("subscriptions", "rebuild", name, "--reason=test", "--emptied", "--reader-done");
+      shop.run(
+          "subscriptions",
+          "rebuild",
+          name,
+          "--reason=test",
+          "--emptied",
+          "--reader-done",
+          "--marks-outdated");
     }
   }
 

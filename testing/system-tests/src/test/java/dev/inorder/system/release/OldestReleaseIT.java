@@ -6,8 +6,10 @@ import static dev.inorder.system.release.Build.PREVIOUS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.fixtures.Engine;
+import dev.inorder.fixtures.FreePort;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.fixtures.kafka.KafkaBroker;
 import dev.inorder.fixtures.kafka.ScratchTopic;
@@ -17,11 +19,15 @@ import dev.inorder.storage.OldestRelease;
 import dev.inorder.storage.ReleaseNumber;
 import dev.inorder.storage.postgres.PostgresDatabase;
 import dev.inorder.storage.sqlite.SqliteDatabase;
+import dev.inorder.system.handlers.Receiver;
+import dev.inorder.system.handlers.ReceiverLog;
+import dev.inorder.system.handlers.ReceiverLog.Entry;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -198,6 +204,63 @@ class OldestReleaseIT {
     start(node(Engine.POSTGRES), PREVIOUS.home());
 
     await().until(() -> warning.get().contains("a replica of Inorder 0.4"));
+  }
+
+  @Test
+  @EnabledIf(HAS_POSTGRES)
+  void previousReleaseDeliversWhatFollowsAGroupsSkipAndABulkRetry() throws Exception {
+    var isRepaired = new AtomicBoolean();
+    int port = FreePort.find();
+    var previous = node(Engine.POSTGRES);
+    var current = node(Engine.POSTGRES);
+    try (var ignored =
+        new Receiver(port, folder.resolve("receiver.log"), body -> isRepaired.get())) {
+      start(previous, PREVIOUS.home());
+      previous.consumer().put("/subscriptions/s", "{" + Receiver.webhook(port) + "}");
+      for (int seq = 1; seq <= 3; seq++) {
+        append(previous, seq);
+      }
+      awaitFailure(previous, 1);
+      start(current, CURRENT.home());
+      var group =
+          "\"group\":"
+              + current.consumer().get("/subscriptions/s/errors").body().at("/items/0/group");
+      act(current, "pause", "");
+      var plan = act(current, "skip", group + ",\"dry_run\":true,").path("plan");
+      assertThat(act(current, "skip", group + ",\"plan\":" + plan + ",").path("done").asInt())
+          .isEqualTo(1);
+      act(current, "resume", "");
+      current.close();
+      awaitFailure(previous, 2);
+
+      start(current, CURRENT.home());
+      act(current, "pause", "");
+      assertThat(act(current, "retry", "").path("done").asInt()).isEqualTo(1);
+      current.close();
+      isRepaired.set(true);
+      act(previous, "resume", "");
+
+      await()
+          .untilAsserted(() ->
+              assertThat(ReceiverLog.read(folder.resolve("receiver.log")))
+                  .filteredOn(Entry::isAcknowledgement)
+                  .extracting(Entry::seq)
+                  .containsExactly(2L, 3L));
+    }
+  }
+
+  private static void awaitFailure(NodeProcess node, int seq) {
+    await()
+        .until(
+            () -> node.consumer().get("/subscriptions/s").body(),
+            status -> status.at("/last_error/seq").asInt() == seq);
+  }
+
+  private static JsonNode act(NodeProcess node, String action, String members) {
+    var body = "{" + members + WebhookReceiver.OPERATOR.substring(1);
+    var reply = node.consumer().post("/subscriptions/s/" + action, body);
+    assertThat(reply.status()).as("%s", reply.body()).isEqualTo(200);
+    return reply.body();
   }
 
   private void awaitWarning(String text) {

@@ -1,10 +1,10 @@
 package dev.inorder.system.simulation;
 
+import dev.inorder.consumer.continuity.Provenance;
 import dev.inorder.consumer.inbox.Inbox;
+import dev.inorder.consumer.model.EventContext;
 import dev.inorder.consumer.model.InboxEntry;
-import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.model.InboxEntry.Filter;
-import dev.inorder.consumer.model.Provenance;
 import dev.inorder.consumer.model.ReceiveOutcome;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;

@@ -1,6 +1,6 @@
 package dev.inorder.system.simulation;
 
-import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.model.Receipt;
 import dev.inorder.producer.relay.Dispatch;
 import dev.inorder.producer.relay.Dispatch.Claim;
 import dev.inorder.producer.relay.Dispatch.Report;

@@ -2,9 +2,9 @@ package dev.inorder.system.simulation;
 
 import dev.inorder.consumer.apply.Applier;
 import dev.inorder.consumer.apply.SchemaStore;
+import dev.inorder.consumer.continuity.Provenance;
 import dev.inorder.consumer.inbox.Inbox;
-import dev.inorder.consumer.model.Projection.ApplyRun;
-import dev.inorder.consumer.model.Provenance;
+import dev.inorder.consumer.model.ApplyRun;
 import dev.inorder.consumer.model.ReceiveOutcome;
 import dev.inorder.consumer.model.ReceiveOutcome.Accepted;
 import dev.inorder.consumer.model.ReceiveOutcome.Duplicate;

@@ -3,17 +3,17 @@ package dev.inorder.system.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.consumer.inbox.Inbox.InboxLimits;
+import dev.inorder.consumer.inbox.InboxCapacity;
 import dev.inorder.consumer.inbox.ReceiveRule;
-import dev.inorder.consumer.inbox.ReceiveRule.Capacity;
+import dev.inorder.consumer.model.EventContext;
 import dev.inorder.consumer.model.InboxEntry;
-import dev.inorder.consumer.model.InboxEntry.EventContext;
 import dev.inorder.consumer.model.Projection;
-import dev.inorder.consumer.model.Projection.StepOutcome;
-import dev.inorder.consumer.model.Projection.StepOutcome.Applied;
-import dev.inorder.consumer.model.Projection.StepOutcome.Gap;
-import dev.inorder.consumer.model.Projection.StepOutcome.Idle;
 import dev.inorder.consumer.model.ReceiveOutcome.Accepted;
 import dev.inorder.consumer.model.ReceiveOutcome.Duplicate;
+import dev.inorder.consumer.model.StepOutcome;
+import dev.inorder.consumer.model.StepOutcome.Applied;
+import dev.inorder.consumer.model.StepOutcome.Gap;
+import dev.inorder.consumer.model.StepOutcome.Idle;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.InboxState;
@@ -201,7 +201,7 @@ class EveryInterleavingTest {
           var recorded = Optional.of(entry(event)).filter(unused -> isKnown);
           var holder = Optional.<EventId>of(event.eventId()).filter(unused -> isKnown);
           var room =
-              new Capacity(
+              new InboxCapacity(
                   InboxLimits.DEFAULT, 0, () -> 0, () -> Projection.unknown(event.flowId()));
           assertThat(ReceiveRule.decide(event, recorded, holder, room))
               .isInstanceOf(isKnown ? Duplicate.class : Accepted.class);

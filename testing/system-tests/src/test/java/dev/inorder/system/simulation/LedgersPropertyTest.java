@@ -3,7 +3,7 @@ package dev.inorder.system.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.model.Receipt;
 import dev.inorder.system.SampleFlow.Script;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package dev.inorder.system.simulation;
 
 import dev.inorder.consumer.apply.Applier;
-import dev.inorder.consumer.model.Projection.ApplyRun;
-import dev.inorder.consumer.model.Projection.StepOutcome;
+import dev.inorder.consumer.model.ApplyRun;
+import dev.inorder.consumer.model.StepOutcome;
 import dev.inorder.event.BlockReason;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventReader;

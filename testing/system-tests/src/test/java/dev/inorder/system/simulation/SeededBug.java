@@ -2,11 +2,11 @@ package dev.inorder.system.simulation;
 
 import dev.inorder.consumer.apply.Applier;
 import dev.inorder.consumer.inbox.Inbox;
-import dev.inorder.consumer.model.Projection.StepOutcome;
 import dev.inorder.consumer.model.ReceiveOutcome.Accepted;
 import dev.inorder.consumer.model.ReceiveOutcome.Duplicate;
 import dev.inorder.consumer.model.ReceiveOutcome.IdConflict;
 import dev.inorder.consumer.model.ReceiveOutcome.SequenceConflict;
+import dev.inorder.consumer.model.StepOutcome;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventReader;
 import dev.inorder.event.InboxState;

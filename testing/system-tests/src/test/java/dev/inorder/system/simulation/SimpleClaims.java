@@ -1,7 +1,7 @@
 package dev.inorder.system.simulation;
 
 import dev.inorder.producer.model.OutboxEntry;
-import dev.inorder.producer.model.OutboxEntry.Receipt;
+import dev.inorder.producer.model.Receipt;
 import dev.inorder.producer.relay.Dispatch.Claim;
 import dev.inorder.producer.relay.Outbox;
 import java.time.Duration;

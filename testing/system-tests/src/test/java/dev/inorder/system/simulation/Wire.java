@@ -7,9 +7,9 @@ import dev.inorder.event.ReceiveWord;
 import dev.inorder.event.StrictJson;
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.producer.model.OutboxEntry;
+import dev.inorder.producer.model.Receipt;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.ClaimedEvent.Origin;
-import dev.inorder.relay.delivery.ClaimedEvent.Receipt;
 import dev.inorder.relay.delivery.Inbox;
 import dev.inorder.relay.delivery.Outbox;
 import dev.inorder.relay.delivery.Outbox.Claim;
@@ -92,7 +92,7 @@ final class Wire implements Outbox, Inbox {
   }
 
   @Override
-  public List<Receipt> deliver(List<ClaimedEvent> events, Duration longest) {
+  public List<ClaimedEvent.Receipt> deliver(List<ClaimedEvent> events, Duration longest) {
     var answer = pass("deliver", world::restartConsumer, () -> answer(events));
     return world
         .parts()
@@ -101,7 +101,7 @@ final class Wire implements Outbox, Inbox {
   }
 
   @Override
-  public Receipt deliver(ClaimedEvent event, Duration longest) {
+  public ClaimedEvent.Receipt deliver(ClaimedEvent event, Duration longest) {
     return deliver(List.of(event), longest).getFirst();
   }
 
@@ -199,18 +199,16 @@ final class Wire implements Outbox, Inbox {
         Origin.UNKNOWN);
   }
 
-  private static OutboxEntry.Receipt kept(Receipt receipt) {
+  private static Receipt kept(ClaimedEvent.Receipt receipt) {
     var event = receipt.event().eventId();
     return switch (receipt.result()) {
-      case ACCEPTED, DUPLICATE ->
-          new OutboxEntry.Receipt.Delivered(event, receipt.event().digest());
-      case ID_CONFLICT -> new OutboxEntry.Receipt.Quarantine(event, ReceiveWord.ID_CONFLICT);
-      case SEQUENCE_CONFLICT ->
-          new OutboxEntry.Receipt.Quarantine(event, ReceiveWord.SEQUENCE_CONFLICT);
-      case INVALID_EVENT -> new OutboxEntry.Receipt.Quarantine(event, ReceiveWord.INVALID_EVENT);
-      case INBOX_FULL, DEFERRED -> new OutboxEntry.Receipt.Deferred(event);
-      case RETURNED -> new OutboxEntry.Receipt.Returned(event);
-      case SENT -> new OutboxEntry.Receipt.Sent(event);
+      case ACCEPTED, DUPLICATE -> new Receipt.Delivered(event, receipt.event().digest());
+      case ID_CONFLICT -> new Receipt.Quarantine(event, ReceiveWord.ID_CONFLICT);
+      case SEQUENCE_CONFLICT -> new Receipt.Quarantine(event, ReceiveWord.SEQUENCE_CONFLICT);
+      case INVALID_EVENT -> new Receipt.Quarantine(event, ReceiveWord.INVALID_EVENT);
+      case INBOX_FULL, DEFERRED -> new Receipt.Deferred(event);
+      case RETURNED -> new Receipt.Returned(event);
+      case SENT -> new Receipt.Sent(event);
     };
   }
 

@@ -1,7 +1,9 @@
 package dev.inorder.kit.http.server;
 
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.inorder.kit.http.ProblemCode;
+import dev.inorder.kit.http.RequestRejected;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -114,7 +116,7 @@ record BodyFormat(String contentType, List<String> encodings) {
         : header;
   }
 
-  private static Refused unsupported(String detail) {
-    return new Refused(ProblemCode.UNSUPPORTED_MEDIA_TYPE.problem(detail));
+  private static RequestRejected unsupported(String detail) {
+    return new RequestRejected(ProblemCode.UNSUPPORTED_MEDIA_TYPE.problem(detail));
   }
 }

@@ -1,8 +1,8 @@
 package dev.inorder.kit.http.server;
 
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
-import dev.inorder.kit.http.Route.Role;
+import dev.inorder.kit.http.ProblemCode;
+import dev.inorder.kit.http.RequestRejected;
+import dev.inorder.kit.http.Role;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -73,7 +73,7 @@ final class BodyMemory {
     /**
      * Takes memory for bytes that have arrived.
      *
-     * @throws Refused if there is none in time
+     * @throws RequestRejected if there is none in time
      */
     void arrived(int bytes) {
       int ofBeginning = Math.min(bytes, SHORT - beginning);
@@ -87,7 +87,7 @@ final class BodyMemory {
      * Takes memory for what is made of a body that has arrived. A short one needs none: how many of
      * them are worked on is bounded by the queues of the database.
      *
-     * @throws Refused if there is none in time
+     * @throws RequestRejected if there is none in time
      */
     void work() {
       if (rest > 0) {
@@ -139,7 +139,7 @@ final class BodyMemory {
       if (bytes > 0 && !isTaken(bytes)) {
         var detail =
             "the memory limit for in-flight requests is reached; this body or NDJSON line was not processed";
-        throw new Refused(ProblemCode.STORAGE_UNAVAILABLE.problem(detail));
+        throw new RequestRejected(ProblemCode.STORAGE_UNAVAILABLE.problem(detail));
       }
     }
 

@@ -1,10 +1,10 @@
 package dev.inorder.kit.http.server;
 
 import dev.inorder.kit.http.Problem;
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Request;
-import dev.inorder.kit.http.Route.Role;
+import dev.inorder.kit.http.RequestRejected;
+import dev.inorder.kit.http.Role;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -95,7 +95,7 @@ final class BodyReader implements Request.Body, AutoCloseable {
       var buffer = new byte[CHUNK];
       for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
         if (body.size() + read > limit) {
-          throw new Refused(
+          throw new RequestRejected(
               ProblemCode.PAYLOAD_TOO_LARGE.problem(
                   "the body may be at most %d bytes after decompression".formatted(limit)));
         }
@@ -104,7 +104,7 @@ final class BodyReader implements Request.Body, AutoCloseable {
       }
       return body.toByteArray();
     } catch (IOException e) {
-      throw new Refused(
+      throw new RequestRejected(
           Problem.ofWhole(
               "Content-Encoding is gzip, but the body is not gzip, or is truncated or damaged"));
     }
@@ -116,7 +116,7 @@ final class BodyReader implements Request.Body, AutoCloseable {
     } catch (IOException e) {
       throw e.getCause() instanceof TimeoutException
           ? tooSlow()
-          : new Refused(Problem.ofWhole("the body is truncated or malformed"));
+          : new RequestRejected(Problem.ofWhole("the body is truncated or malformed"));
     } finally {
       request.endReading();
     }
@@ -155,13 +155,13 @@ final class BodyReader implements Request.Body, AutoCloseable {
     return isOf;
   }
 
-  private Refused tooSlow() {
+  private RequestRejected tooSlow() {
     var rule = "the body must arrive within %d ms".formatted(limits.deadline().toMillis());
-    return new Refused(ProblemCode.REQUEST_TIMEOUT.problem(rule));
+    return new RequestRejected(ProblemCode.REQUEST_TIMEOUT.problem(rule));
   }
 
-  private static Refused tooLarge(int limit) {
-    return new Refused(
+  private static RequestRejected tooLarge(int limit) {
+    return new RequestRejected(
         ProblemCode.PAYLOAD_TOO_LARGE.problem("the body may be at most %d bytes".formatted(limit)));
   }
 }

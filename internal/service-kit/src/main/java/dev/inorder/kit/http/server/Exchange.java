@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.kit.database.CommitUnknown;
 import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.kit.http.Problem;
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Route;
 import java.io.IOException;
@@ -143,7 +143,7 @@ public final class Exchange {
 
   private Problem problem(Throwable failure) {
     return switch (failure) {
-      case Refused refused -> refused.problem();
+      case RequestRejected refused -> refused.problem();
       case InterruptedException ignored -> {
         Thread.currentThread().interrupt();
         yield LineStreams.stopping().problem();
@@ -205,19 +205,5 @@ public final class Exchange {
   private static void writeLine(JsonNode value, OutputStream to) throws IOException {
     to.write(value.toString().getBytes(UTF_8));
     to.write('\n');
-  }
-
-  /** What happened to a request; the service turns it into log lines and metrics. */
-  public sealed interface HttpEvent {
-    /** Requests are taken from now on. */
-    record Serving(String scheme, String host, int port) implements HttpEvent {}
-
-    /** One address sent more than it may, and the request was refused before any route saw it. */
-    record TooMany() implements HttpEvent {}
-
-    record Answered(String method, String route, int status, long nanos) implements HttpEvent {}
-
-    /** The service's own code failed; the client was told only that. */
-    record Failed(String method, String route, Throwable cause) implements HttpEvent {}
   }
 }

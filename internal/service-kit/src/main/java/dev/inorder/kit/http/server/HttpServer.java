@@ -2,7 +2,6 @@ package dev.inorder.kit.http.server;
 
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.server.Exchange.HttpEvent;
 import dev.inorder.kit.service.Memo;
 import dev.inorder.kit.service.Mutex;
 import java.io.IOException;

@@ -3,10 +3,9 @@ package dev.inorder.kit.http.server;
 import static java.util.Objects.requireNonNull;
 
 import dev.inorder.kit.http.PathSuggestions;
-import dev.inorder.kit.http.Problem.ProblemCode;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.server.Exchange.HttpEvent;
 import io.javalin.Javalin;
 import io.javalin.compression.CompressionStrategy;
 import io.javalin.config.JavalinConfig;

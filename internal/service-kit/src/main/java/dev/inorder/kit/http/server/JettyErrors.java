@@ -2,7 +2,7 @@ package dev.inorder.kit.http.server;
 
 import dev.inorder.kit.http.PathSuggestions;
 import dev.inorder.kit.http.Problem;
-import dev.inorder.kit.http.Problem.ProblemCode;
+import dev.inorder.kit.http.ProblemCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.eclipse.jetty.http.HttpFields;

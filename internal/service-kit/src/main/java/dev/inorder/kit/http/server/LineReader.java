@@ -2,8 +2,8 @@ package dev.inorder.kit.http.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
+import dev.inorder.kit.http.RequestRejected;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ final class LineReader implements AutoCloseable {
   /**
    * Waits for a whole line, and takes what other lines have arrived with it; none at the end.
    *
-   * @throws Refused if a line is too long
+   * @throws RequestRejected if a line is too long
    */
   List<byte[]> next() throws IOException {
     if (buffer.length > CHUNK + 1) {
@@ -113,7 +113,7 @@ final class LineReader implements AutoCloseable {
   private void grow() {
     if (filled > LONGEST) {
       var rule = "an NDJSON line may be at most %d bytes".formatted(LONGEST);
-      throw new Refused(ProblemCode.PAYLOAD_TOO_LARGE.problem(rule));
+      throw new RequestRejected(ProblemCode.PAYLOAD_TOO_LARGE.problem(rule));
     }
     // The first chunk counts too, once the line is known to be long.
     place.arrived(buffer.length == CHUNK + 1 ? 2 * CHUNK : CHUNK);

@@ -1,7 +1,7 @@
 package dev.inorder.kit.http.server;
 
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
+import dev.inorder.kit.http.RequestRejected;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,16 +36,16 @@ final class LineStreams implements AutoCloseable {
 
   /**
    * The body of a request that goes on for as long as its client likes. Whatever ends it too early
-   * is thrown as {@link Refused}.
+   * is thrown as {@link RequestRejected}.
    *
-   * @throws Refused if too many are open
+   * @throws RequestRejected if too many are open
    */
   InputStream open(JettyCall call) throws IOException {
     var in = call.stream(silence);
     if (!places.tryAcquire()) {
       call.endReading();
       var detail = "the limit of " + MOST + " concurrent NDJSON streams is reached";
-      throw new Refused(ProblemCode.STORAGE_UNAVAILABLE.problem(detail));
+      throw new RequestRejected(ProblemCode.STORAGE_UNAVAILABLE.problem(detail));
     }
     return new Body(in, call);
   }
@@ -70,8 +70,8 @@ final class LineStreams implements AutoCloseable {
     Thread.interrupted();
   }
 
-  static Refused stopping() {
-    return new Refused(ProblemCode.STORAGE_UNAVAILABLE.problem("the service is stopping"));
+  static RequestRejected stopping() {
+    return new RequestRejected(ProblemCode.STORAGE_UNAVAILABLE.problem("the service is stopping"));
   }
 
   private final class Body extends FilterInputStream {
@@ -103,12 +103,12 @@ final class LineStreams implements AutoCloseable {
     /**
      * What the client is to know; one that has broken off, or does not speak HTTP, hears nothing.
      */
-    private Refused reason(IOException e) throws IOException {
+    private RequestRejected reason(IOException e) throws IOException {
       return switch (e.getCause()) {
         case InterruptedException ignored -> stopping();
         case TimeoutException ignored -> {
           var detail = "the NDJSON stream was idle for %d ms".formatted(silence.toMillis());
-          yield new Refused(ProblemCode.REQUEST_TIMEOUT.problem(detail));
+          yield new RequestRejected(ProblemCode.REQUEST_TIMEOUT.problem(detail));
         }
         case null, default -> throw e;
       };

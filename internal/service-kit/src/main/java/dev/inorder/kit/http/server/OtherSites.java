@@ -1,8 +1,8 @@
 package dev.inorder.kit.http.server;
 
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Request;
+import dev.inorder.kit.http.RequestRejected;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -17,7 +17,7 @@ final class OtherSites {
   /**
    * Lets through what comes from a page of ours or from no page at all.
    *
-   * @throws Refused if the browser says that another site's page has sent it
+   * @throws RequestRejected if the browser says that another site's page has sent it
    */
   static void refuse(Request request) {
     // Older browsers, and all of them without TLS but on loopback, send the second header alone.
@@ -30,7 +30,7 @@ final class OtherSites {
       var detail =
           "cross-site request rejected: it came from another site, or from a page on a custom host name;"
               + " use HTTPS, localhost or an IP address";
-      throw new Refused(ProblemCode.FORBIDDEN.problem(detail));
+      throw new RequestRejected(ProblemCode.FORBIDDEN.problem(detail));
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.inorder.kit.http.server;
 
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.server.Exchange.HttpEvent;
+import dev.inorder.kit.http.ProblemCode;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;

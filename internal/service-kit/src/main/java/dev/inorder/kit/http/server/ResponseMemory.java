@@ -1,6 +1,6 @@
 package dev.inorder.kit.http.server;
 
-import dev.inorder.kit.http.Route.Role;
+import dev.inorder.kit.http.Role;
 import java.util.concurrent.Semaphore;
 
 /**

@@ -1,6 +1,5 @@
 package dev.inorder.kit.http.server;
 
-import dev.inorder.kit.http.server.Exchange.HttpEvent;
 import java.util.function.Consumer;
 
 /** What all requests of a server share. */

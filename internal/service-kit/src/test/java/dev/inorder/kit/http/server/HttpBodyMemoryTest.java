@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import dev.inorder.kit.http.Problem.Refused;
-import dev.inorder.kit.http.Route.Role;
+import dev.inorder.kit.http.RequestRejected;
+import dev.inorder.kit.http.Role;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
@@ -161,7 +161,7 @@ class HttpBodyMemoryTest {
     var place = memory.place();
     try {
       place.arrived(bytes);
-    } catch (Refused e) {
+    } catch (RequestRejected e) {
       place.close();
       throw e;
     }
@@ -171,7 +171,8 @@ class HttpBodyMemoryTest {
   private static void assertRefused(ThrowingCallable taking) {
     assertThatThrownBy(taking)
         .isInstanceOfSatisfying(
-            Refused.class, e -> assertThat(e.problem().code()).isEqualTo("storage_unavailable"));
+            RequestRejected.class,
+            e -> assertThat(e.problem().code()).isEqualTo("storage_unavailable"));
   }
 
   /** Waits until somebody waits, so that what comes of it is not a matter of luck. */

@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.kit.database.CommitUnknown;
 import dev.inorder.kit.database.StorageUnavailable;
-import dev.inorder.kit.http.Problem.ProblemCode;
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.ProblemCode;
+import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Response;
+import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.http.Route.Role;
-import dev.inorder.kit.http.server.Exchange.HttpEvent;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,7 +25,7 @@ class HttpFailureTest {
   @Test
   void aRefusalIsAnsweredAsItSays() throws IOException {
     var problem = ProblemCode.UNAUTHORIZED.problem("say who you are");
-    var answer = failing(new Refused(problem)).isProblem(401, "unauthorized");
+    var answer = failing(new RequestRejected(problem)).isProblem(401, "unauthorized");
     assertThat(answer.json().path("detail").asText()).isEqualTo("say who you are");
     assertThat(failures()).isEmpty();
   }

@@ -4,7 +4,6 @@ import static dev.inorder.kit.http.server.RawClient.head;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inorder.kit.http.server.Exchange.HttpEvent;
 import dev.inorder.kit.http.server.RawClient.Response;
 import java.io.IOException;
 import java.util.List;

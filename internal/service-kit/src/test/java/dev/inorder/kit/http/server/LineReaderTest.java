@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inorder.kit.http.Problem.Refused;
+import dev.inorder.kit.http.RequestRejected;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,7 +60,8 @@ class LineReaderTest {
     assertThat(reader.next()).hasSize(1);
     assertThatThrownBy(reader::next)
         .isInstanceOfSatisfying(
-            Refused.class, e -> assertThat(e.problem().code()).isEqualTo("payload_too_large"));
+            RequestRejected.class,
+            e -> assertThat(e.problem().code()).isEqualTo("payload_too_large"));
   }
 
   @ParameterizedTest
@@ -74,7 +75,7 @@ class LineReaderTest {
     var second = other.next();
 
     assertThatThrownBy(() -> one.process(first, ignored -> other.process(second, List::size)))
-        .isInstanceOf(Refused.class);
+        .isInstanceOf(RequestRejected.class);
     int processed = other.process(second, List::size);
     assertThat(processed).isEqualTo(1);
   }

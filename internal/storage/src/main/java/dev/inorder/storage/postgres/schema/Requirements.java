@@ -1,9 +1,9 @@
 package dev.inorder.storage.postgres.schema;
 
 import dev.inorder.kit.database.DatabaseUnusable;
-import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.TextArray;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -180,7 +180,7 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
    *
    * @param enter a loop over the service's schemas, without its end; empty if none is upgraded
    */
-  public record Part(SchemaScript of, String purpose, List<String> enter, List<String> body) {}
+  public record Section(SchemaScript of, String purpose, List<String> enter, List<String> body) {}
 
   /** Creates the tables, and the schema if it is missing. */
   public String create() {
@@ -196,7 +196,7 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
     body.add(createIdentity());
     body.addAll(migrateAndGrant(0));
     var purpose = "creates schema version " + schema.version();
-    return frame(nextUpgrade(), List.of(new Part(this, purpose, List.of(), body)));
+    return frame(nextUpgrade(), List.of(new Section(this, purpose, List.of(), body)));
   }
 
   /** Upgrades the tables. From the current version, it only grants and pins search paths. */
@@ -206,7 +206,7 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
     var body = migrateAndGrant(from);
     body.add("END LOOP;");
     var purpose = "upgrades schema version %d to %d".formatted(from, schema.version());
-    return frame(nextUpgrade(), List.of(new Part(this, purpose, enter, body)));
+    return frame(nextUpgrade(), List.of(new Section(this, purpose, enter, body)));
   }
 
   /**
@@ -214,7 +214,7 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
    *
    * @param others the schemas of the additional sources to create
    */
-  public Part createOrUpgrade(List<String> others, Callers... callers) {
+  public Section createOrUpgrade(List<String> others, Callers... callers) {
     var enter = new ArrayList<>(List.of(check(Requirements.UNICODE), eachSource(others)));
     enter.add(setFirstSchema("CASE WHEN place = first_schema THEN '' ELSE first_schema END"));
     enter.addAll(List.of(check(Ddl.foreignSource("place")), CREATE_SCHEMA, ENTER_SCHEMA));
@@ -228,11 +228,12 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
         .filter(each -> !each.roles.isEmpty())
         .forEach(each ->
             body.add(GRANT_FUNCTIONS.formatted(literals(each.roles), literals(each.functions))));
-    return new Part(this, "creates or upgrades to schema version " + schema.version(), enter, body);
+    return new Section(
+        this, "creates or upgrades to schema version " + schema.version(), enter, body);
   }
 
   /** The script of a node, whose application may use both services in one transaction. */
-  public static String ofNode(Part producer, Part consumer) {
+  public static String ofNode(Section producer, Section consumer) {
     return frame(
         "Generate and run it again after an upgrade or a new upstream.",
         List.of(producer, consumer));
@@ -278,7 +279,7 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
   }
 
   /** The last part's tables are locked first, because a handler takes events and then appends. */
-  private static String frame(String next, List<Part> parts) {
+  private static String frame(String next, List<Section> parts) {
     var statements = new ArrayList<>(List.of(LEAVE_SCHEMA, check(Requirements.VERSION)));
     parts.forEach(part -> statements.add(execute(new Ddl(part.of.schema).lock())));
     var upgraded = parts.reversed().stream().filter(part -> !part.enter.isEmpty()).toList();

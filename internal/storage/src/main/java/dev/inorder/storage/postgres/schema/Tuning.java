@@ -1,8 +1,8 @@
 package dev.inorder.storage.postgres.schema;
 
-import dev.inorder.storage.Dialect.TextArray;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.TextArray;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

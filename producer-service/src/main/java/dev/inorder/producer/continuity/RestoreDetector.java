@@ -1,0 +1,177 @@
+package dev.inorder.producer.continuity;
+
+import dev.inorder.event.Mark;
+import dev.inorder.event.Signature;
+import dev.inorder.kit.service.Mutex;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Knows whether the producer was restored to an older state. New events would then reuse seqs that
+ * consumers already have, so the producer commits nothing until an operator opens a new epoch.
+ */
+public final class RestoreDetector {
+  private final EpochStore epochs;
+  private final Mutex lock = new Mutex();
+  private final InstantSource clock;
+  private final Consumer<Epoch> listener;
+  private volatile Epoch epoch;
+  private volatile boolean isCompared;
+  private volatile List<Epoch> history = List.of();
+
+  /** The latest epoch that a consumer has named. A restore may have lost it here. */
+  private long latestEpoch;
+
+  /**
+   * Reads the current epoch.
+   *
+   * @param listener told of an epoch that is found to be restored, and of a new one
+   */
+  public RestoreDetector(EpochStore epochs, InstantSource clock, Consumer<Epoch> listener) {
+    this.epochs = epochs;
+    this.clock = clock;
+    this.listener = listener;
+    this.epoch = epochs.present(clock.instant());
+    if (isRestored()) {
+      listener.accept(epoch);
+    }
+    epochs.onReconnect(clock, this::reconnected);
+  }
+
+  /** This method takes no lock, because the lock's holder may be waiting for this reconnect. */
+  private void reconnected(Epoch found) {
+    isCompared = false;
+    update(found);
+  }
+
+  private void update(Epoch found) {
+    if (!found.equals(epoch)) {
+      epoch = found;
+      listener.accept(found);
+    }
+  }
+
+  public Epoch epoch() {
+    return epoch;
+  }
+
+  public boolean isRestored() {
+    return epoch.restored().isPresent();
+  }
+
+  /** Whether a relay has brought the consumer's high-water mark since the start or a reconnect. */
+  public boolean isCompared() {
+    return isCompared && !epoch.awaitsConfirmation();
+  }
+
+  /** Rereads the epoch, which another replica may have changed. */
+  public void refresh() {
+    try (var held = lock.hold()) {
+      update(epochs.latest());
+    }
+  }
+
+  /**
+   * Rereads a restored epoch first. If another replica has resumed, its new events would otherwise
+   * pass for recovered ones, which a consumer may drop.
+   */
+  public Epoch latest() {
+    if (isRestored()) {
+      refresh();
+    }
+    return epoch;
+  }
+
+  /** Returns what works out the high-water mark and the conflict times for a relay's events. */
+  public EpochRule ruleForRelay() {
+    long current = latest().number();
+    var known = history.contains(epoch) ? history : epochs.all();
+    history = known;
+    return new EpochRule(current, known);
+  }
+
+  /** Waits until the commit time of a recovered event tells it from the epoch's new events. */
+  public void awaitRecommits() {
+    long millis =
+        epoch
+            .restored()
+            .map(found -> found.recommitsAfter().toEpochMilli() + 1 - clock.millis())
+            .orElse(0L);
+    try {
+      Thread.sleep(Math.clamp(millis, 0, Epoch.LAST_WRITES.toMillis() + 1));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("the producer is stopping", e);
+    }
+  }
+
+  /** Records a restore if the outbox lacks the event of the consumer's high-water mark. */
+  public void compare(Optional<Mark> latest) {
+    try (var held = lock.hold()) {
+      latestEpoch = latest.map(Mark::epoch).orElse(latestEpoch);
+      if (epoch.awaitsConfirmation()) {
+        latest
+            .filter(this::isLost)
+            .ifPresentOrElse(this::restored, () -> update(epochs.confirm(clock.instant())));
+      } else if (!isRestored() && latest.filter(this::isLost).isPresent()) {
+        // The mark may be from a new epoch that another replica has opened.
+        refresh();
+        latest.filter(mark -> !isRestored() && isLost(mark)).ifPresent(this::restored);
+      }
+      isCompared = true;
+    }
+  }
+
+  /** Continues after pg_upgrade once every reader has shown that nothing was lost. */
+  public void confirmBy(ReaderCopyStore readers) {
+    var current = epoch;
+    if (current.awaitsConfirmation() && readers.isNoneAhead(current)) {
+      compare(Optional.empty());
+    }
+  }
+
+  /** Records a restore, because the feed lacks the events of a cursor that it has issued. */
+  void lost(FeedCursor cursor, String reader) {
+    try (var held = lock.hold()) {
+      refresh();
+      latestEpoch = Math.max(latestEpoch, cursor.epoch());
+      if (cursor.epoch() >= epoch.number() && (!isRestored() || epoch.awaitsConfirmation())) {
+        restored("reader " + reader + " has read events that are no longer in the feed");
+      }
+    }
+  }
+
+  /**
+   * Opens a new epoch, so that the producer commits again. The epoch's number is the time, because
+   * a counter could repeat after several restores.
+   *
+   * @return empty if the producer was not restored
+   */
+  public Optional<Epoch> resume(Signature by) {
+    try (var held = lock.hold()) {
+      if (!isRestored()) {
+        return Optional.empty();
+      }
+      long next =
+          Math.max(Math.max(epoch.number(), latestEpoch) + 1, clock.instant().getEpochSecond());
+      update(epochs.open(next, by, clock.instant()));
+      return Optional.of(epoch);
+    }
+  }
+
+  private void restored(Mark lost) {
+    restored(
+        "the consumer received event %s from this producer, but it is not in the outbox"
+            .formatted(lost.event()));
+  }
+
+  private void restored(String why) {
+    update(epochs.restored(epoch, why, clock.instant()));
+  }
+
+  private boolean isLost(Mark mark) {
+    return mark.epoch() > epoch.number() || (mark.epoch() == epoch.number() && !epochs.holds(mark));
+  }
+}
