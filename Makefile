@@ -130,10 +130,13 @@ licences: ## regenerate THIRD-PARTY.md after changing a library
 schema: ## regenerate docs/internals/schema after a migration; needs PostgreSQL or Docker
 	CI=true mvn -q test -pl testing/system-tests -am -Dtest=SchemaFilesTest -Dinorder.schema.write=true
 
+site: ## build the manual's site in target/site; needs npm, and the packages in build/site/requirements.txt
+	build/site/run
+
 lint: ## lint JavaScript, TypeScript, shell, Python and workflow files, and type-check Python
 	build/lint/run
 
 format: ## format every Java file
 	mvn -q -N validate -Dformat.phase=validate -Dformat.mode=write
 
-.PHONY: help check analyse proof crash handlers random network orders storm mutation bench microbench peers soak many screenshots experiment demo up dist lint libraries examples payments packages typescript images again licences schema format
+.PHONY: help check analyse proof crash handlers random network orders storm mutation bench microbench peers soak many screenshots experiment demo up dist lint libraries examples payments packages typescript images again licences schema site format

@@ -135,8 +135,8 @@ jobs:
       - name: Prepare Python and Java 21
         run: |
           python3 -m venv "$RUNNER_TEMP/python"
-          "$RUNNER_TEMP/python/bin/pip" install -r libraries/python/tests/requirements.txt
-          printf '%s\n' "INORDER_PYTHON=$RUNNER_TEMP/python/bin/python" "JDK_21=$JAVA_HOME_21_X64" >>"$GITHUB_ENV"
+          "$RUNNER_TEMP/python/bin/pip" install -r libraries/python/tests/requirements.txt -r build/site/requirements.txt
+          printf '%s\n' {INORDER,SITE}"_PYTHON=$RUNNER_TEMP/python/bin/python" "JDK_21=$JAVA_HOME_21_X64" >>"$GITHUB_ENV"
       - run: build/shard "$SHARD"
       - name: Keep the tests' output
         if: failure()

@@ -2,7 +2,7 @@ import js from '@eslint/js';
 import globals from 'globals';
 import typescript from 'typescript-eslint';
 
-const pages = ['**/src/main/resources/**'];
+const pages = ['**/src/main/resources/**', 'build/site/static/**'];
 
 export default [
   js.configs.recommended,
