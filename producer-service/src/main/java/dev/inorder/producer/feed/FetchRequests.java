@@ -180,7 +180,7 @@ final class FetchRequests {
             each.has("through") ? each.flowId("through") : Optional.empty(),
             JsonRequests.optionalText(each, "receipt", "must be a receipt", ignored -> true)
                 .flatMap(ReportReceipt::parse),
-            each.has("all_new") && each.flag("all_new").orElse(false),
+            JsonRequests.isSet(each, "all_new"),
             JsonRequests.objects(
                 each, "settled", FeedLimits.REPORTED_FLOWS, flow -> flow.flowId("flow_id")));
     each.faults().forEach(fault -> fields.fault(fault.within("/part")));

@@ -1,7 +1,6 @@
 package dev.inorder.producer.relay;
 
 import dev.inorder.event.Digest;
-import dev.inorder.event.Fault;
 import dev.inorder.event.Fields;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
@@ -19,12 +18,11 @@ import dev.inorder.producer.model.Stall;
 import dev.inorder.producer.model.UnhandledEvent;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Reads what the consumer says of its changes (protocol.md, Progress updates), as a relay brings
@@ -38,61 +36,52 @@ final class ChangesJson {
       "must be a position: at most 200 characters of A-Z a-z 0-9 . _ : -";
   private static final String REASON = "[a-z][a-z_]{0,63}";
 
-  private final List<Fault> faults = new ArrayList<>();
-
   private ChangesJson() {}
 
   /**
    * @throws dev.inorder.kit.http.RequestRejected if the body is not this, or is another source's
    */
   static ConsumerChanges read(byte[] body, SourceId source, List<String> relayCapabilities) {
-    return new ChangesJson().changes(JsonRequests.parse(body), source, relayCapabilities);
-  }
-
-  private ConsumerChanges changes(Json value, SourceId source, List<String> relayCapabilities) {
     // A newer consumer may say more than is known here.
-    var fields = Fields.ofAnswer(value);
+    var fields = Fields.ofAnswer(JsonRequests.parse(body));
     RelayRoutes.requireOwn(fields, source);
-    var applied = fields.elements("applied", 0, MOST);
-    var stalls = fields.elements("stalls", 0, MOST);
+    // At first only the lists themselves are checked. Their elements follow if the rest is valid.
+    fields.elements("applied", 0, MOST);
+    fields.elements("stalls", 0, MOST);
     var next = JsonRequests.text(fields, "next", POSITION_RULE, text -> text.matches(POSITION));
     var fromStart = fields.flag("from_start");
-    boolean hasMore = fields.has("more") && fields.flag("more").orElse(true);
+    boolean hasMore = JsonRequests.isSet(fields, "more");
     var latest =
         fields.has("mark")
             ? fields.spelled("mark", Mark.RULE, Mark::parse)
             : Optional.<Mark>empty();
     var capabilities = optionalList(fields, "capabilities").orElse(List.of());
-    var interventions = optionalList(fields, "interventions");
-    var unhandled = optionalList(fields, "unhandled");
+    optionalList(fields, "interventions");
+    boolean hasUnhandled = optionalList(fields, "unhandled").isPresent();
     var bookmark =
         JsonRequests.optionalText(
             fields, "bookmark", FetchCaller.BOOKMARK_RULE, FetchCaller.IS_BOOKMARK);
-    note(fields, "");
-    JsonRequests.requireNone(faults);
-    Map<FlowId, AppliedPrefix> appliedFlows = new HashMap<>();
-    Map<FlowId, Stall> stalledFlows = new HashMap<>();
-    each(applied.orElseThrow(), "/applied/", each -> applied(each, appliedFlows));
-    each(stalls.orElseThrow(), "/stalls/", each -> stall(each, stalledFlows));
-    Map<FlowId, UnhandledEvent> unhandledFlows = new HashMap<>();
-    each(unhandled.orElse(List.of()), "/unhandled/", each -> unhandled(each, unhandledFlows));
-    List<ConsumerChanges.Intervened> intervened = new ArrayList<>();
-    each(
-        interventions.orElse(List.of()),
-        "/interventions/",
-        each ->
-            action(each).flatMap(action -> intervened(action, each)).ifPresent(intervened::add));
-    JsonRequests.requireNone(faults);
+    JsonRequests.requireNone(fields.faults());
+    var applied = byFlow(fields, "applied", ChangesJson::applied);
+    var stalls = byFlow(fields, "stalls", ChangesJson::stall);
+    var unhandled = byFlow(fields, "unhandled", ChangesJson::unhandled);
+    var intervened =
+        JsonRequests.objects(
+            fields,
+            "interventions",
+            MOST,
+            each -> action(each).flatMap(action -> intervened(action, each)));
+    JsonRequests.requireNone(fields.faults());
     return new ConsumerChanges(
-        appliedFlows,
-        stalledFlows,
+        applied,
+        stalls,
         hasMore,
         next.orElseThrow(),
         fromStart.orElseThrow(),
         latest,
         capabilities.contains(new Json.Text("typed_events")),
         intervened,
-        unhandled.map(ignored -> unhandledFlows),
+        hasUnhandled ? Optional.of(unhandled) : Optional.empty(),
         capabilities.contains(new Json.Text("deletion")) && relayCapabilities.contains("deletion"),
         bookmark);
   }
@@ -129,62 +118,53 @@ final class ChangesJson {
     return fields.has(name) ? fields.elements(name, 0, MOST) : Optional.empty();
   }
 
-  /** Reads each element, and notes what is wrong with it at its place. */
-  private void each(List<Json> elements, String pointer, Consumer<Fields> read) {
-    for (int i = 0; i < elements.size(); i++) {
-      var fields = Fields.ofAnswer(elements.get(i));
-      read.accept(fields);
-      note(fields, pointer + i);
-    }
+  /** Reads a list whose elements each name a flow. */
+  private static <T> Map<FlowId, T> byFlow(
+      Fields fields, String name, Function<Fields, Optional<T>> read) {
+    Function<Fields, Optional<Map.Entry<FlowId, T>>> entry =
+        each -> {
+          var flow = each.flowId("flow_id");
+          return read.apply(each).flatMap(value -> flow.map(id -> Map.entry(id, value)));
+        };
+    Map<FlowId, T> flows = new HashMap<>();
+    JsonRequests.objects(fields, name, MOST, entry)
+        .forEach(each -> flows.put(each.getKey(), each.getValue()));
+    return flows;
   }
 
-  private static void applied(Fields fields, Map<FlowId, AppliedPrefix> into) {
-    var flow = fields.flowId("flow_id");
+  private static Optional<AppliedPrefix> applied(Fields fields) {
     var seq = fields.seq("seq");
     var history =
         fields.has("history")
             ? fields.digest("history").map(Digest::value)
             : Optional.<String>empty();
-    if (fields.faults().isEmpty()) {
-      into.put(flow.orElseThrow(), new AppliedPrefix(seq.orElseThrow(), History.of(history)));
-    }
+    return seq.map(last -> new AppliedPrefix(last, History.of(history)));
   }
 
-  private static void stall(Fields fields, Map<FlowId, Stall> into) {
-    var flow = fields.flowId("flow_id");
+  private static Optional<Stall> stall(Fields fields) {
     var progress = fields.spelled("progress", "must be a progress code", Optional::of);
     // A newer consumer may stand still in ways that are not known here.
-    var stall =
-        progress
-            .flatMap(word -> Word.parse(Progress.class, word))
-            .flatMap(word ->
-                switch (word) {
-                  case GAP -> gap(fields);
-                  case BLOCKED -> blocked(fields);
-                  case IDLE, READY -> Optional.<Stall>empty();
-                });
-    if (fields.faults().isEmpty()) {
-      stall.ifPresent(known -> into.put(flow.orElseThrow(), known));
-    }
+    return progress
+        .flatMap(word -> Word.parse(Progress.class, word))
+        .flatMap(word ->
+            switch (word) {
+              case GAP -> gap(fields);
+              case BLOCKED -> blocked(fields);
+              case IDLE, READY -> Optional.<Stall>empty();
+            });
   }
 
-  private static void unhandled(Fields fields, Map<FlowId, UnhandledEvent> into) {
-    var flow = fields.flowId("flow_id");
+  private static Optional<UnhandledEvent> unhandled(Fields fields) {
     var seq = fields.seq("seq");
     var subscription = text(fields, "subscription");
     var cause = text(fields, "cause").map(UnhandledEvent.Cause::of);
     var since = since(fields);
     var reason = fields.has("reason") ? text(fields, "reason") : Optional.<String>empty();
-    if (fields.faults().isEmpty()) {
-      into.put(
-          flow.orElseThrow(),
-          new UnhandledEvent(
-              seq.orElseThrow(),
-              subscription.orElseThrow(),
-              cause.orElseThrow(),
-              since.orElseThrow(),
-              reason));
-    }
+    return since
+        .filter(ignored -> fields.faults().isEmpty())
+        .map(at ->
+            new UnhandledEvent(
+                seq.orElseThrow(), subscription.orElseThrow(), cause.orElseThrow(), at, reason));
   }
 
   /** It may repeat what a handler said, and PostgreSQL stores no NUL. */
@@ -210,10 +190,6 @@ final class ChangesJson {
             new Stall.Blocked(
                 seq.orElseThrow(), since.orElseThrow(), event.orElseThrow(), reason.orElseThrow()))
         : Optional.empty();
-  }
-
-  private void note(Fields fields, String pointer) {
-    fields.faults().forEach(fault -> faults.add(fault.within(pointer)));
   }
 
   private static Optional<Instant> since(Fields fields) {
