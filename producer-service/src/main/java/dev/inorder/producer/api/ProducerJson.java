@@ -7,6 +7,7 @@ import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.BehindFlowJson;
 import dev.inorder.flowtypes.HttpEventBodies;
 import dev.inorder.flowtypes.retention.RetentionRoutes;
+import dev.inorder.kit.http.Problem;
 import dev.inorder.kit.http.Timestamp;
 import dev.inorder.producer.model.Flow;
 import dev.inorder.producer.model.FlowReport;
@@ -163,6 +164,13 @@ public final class ProducerJson {
         .put("event_id", act.event().value())
         .put("actor", act.by().actor())
         .put("reason", act.by().reason());
+  }
+
+  /** The refusal of a new event by a producer that was restored. */
+  public static Problem restored() {
+    var detail =
+        "the producer was restored to an older state and rejects new events until you run ./inorder resume";
+    return new Problem(503, "restored", "The producer was restored", detail);
   }
 
   public static ObjectNode object() {

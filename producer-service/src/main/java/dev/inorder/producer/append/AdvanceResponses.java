@@ -117,12 +117,7 @@ final class AdvanceResponses {
               "The committed event is damaged",
               "%s is committed, but its stored body is damaged and cannot be compared; restore it with ./inorder repair"
                   .formatted(event));
-      case Restored ignored -> {
-        var detail =
-            "the producer was restored to an older state and rejects new events until you run"
-                + " ./inorder resume";
-        yield new Problem(503, word, "The producer was restored", detail);
-      }
+      case Restored ignored -> ProducerJson.restored();
       case BacklogFull ignored -> {
         var detail =
             "too many events are waiting to be accepted (PRODUCER_BACKLOG_LIMIT); nothing was written";

@@ -29,23 +29,18 @@ import java.util.Set;
 /** The outbox in the producer's database, on both engines. */
 public record SqlOutbox(Database database) implements Outbox {
   /** Omits the columns after a large body too: SQLite would read the body to reach them. */
-  private static final String TO_SEND =
+  private static final String UNSENT =
       """
       SELECT position, event_id, flow_id, seq,
         CASE WHEN octet_length(body) <= ?1 THEN body ELSE '' END,
         CASE WHEN octet_length(body) <= ?1 THEN traceparent END, 0,
         CASE WHEN octet_length(body) <= ?1 THEN committed_at END, NULL
-      FROM unsent WHERE position > ?2 ORDER BY position LIMIT ?3\
+      FROM unsent\
       """;
 
+  private static final String TO_SEND = UNSENT + " WHERE position > ?2 ORDER BY position LIMIT ?3";
   private static final String TO_SEND_OF_FLOW =
-      """
-      SELECT position, event_id, flow_id, seq,
-        CASE WHEN octet_length(body) <= ?1 THEN body ELSE '' END,
-        CASE WHEN octet_length(body) <= ?1 THEN traceparent END, 0,
-        CASE WHEN octet_length(body) <= ?1 THEN committed_at END, NULL
-      FROM unsent WHERE flow_id = ?2 ORDER BY seq LIMIT ?3\
-      """;
+      UNSENT + " WHERE flow_id = ?2 ORDER BY seq LIMIT ?3";
   private static final String SKIP =
       """
       SELECT coalesce(

@@ -47,13 +47,7 @@ public record ErasureRoutes(
                   "flow %s has the built-in type, whose payloads are only amounts; it cannot be erased"
                       .formatted(flow))
               .answer();
-      case ErasureStore.Restored ignored ->
-          new Problem(
-                  503,
-                  "restored",
-                  "The producer was restored",
-                  "the producer was restored to an older state and rejects new events until you run ./inorder resume")
-              .answer();
+      case ErasureStore.Restored ignored -> ProducerJson.restored().answer();
       case ErasureStore.Ordered ordered -> {
         if (!ordered.appended().isEmpty()) {
           appended.accept(ordered.appended());
