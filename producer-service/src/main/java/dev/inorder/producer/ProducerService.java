@@ -52,6 +52,7 @@ import dev.inorder.producer.relay.RelayRoutes;
 import dev.inorder.producer.relay.SqlOutbox;
 import dev.inorder.producer.relay.UpgradeHold;
 import dev.inorder.producer.store.SqlOutboxArchive;
+import dev.inorder.producer.store.VoidedTable;
 import dev.inorder.producer.watch.FlowWatches;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.service.Archiving;
@@ -235,7 +236,7 @@ public final class ProducerService implements AutoCloseable {
             new RelayRoutes(
                     dispatch,
                     new UpgradeHold(dispatch, ledger::acceptsDeletions),
-                    interventions::voided,
+                    entries -> VoidedTable.find(database, entries),
                     recovery,
                     source,
                     notifier::reported)

@@ -88,11 +88,12 @@ final class SqlAdvanceBatch {
   private AdvanceOutcome decide(Advance request, int room) {
     var event = request.event();
     var flow = flow(event.flowId());
+    var recorded = recorded(event).map(found -> comparable(found, event));
+    var known = recorded.flatMap(SqlRecordedEvent::event);
     var outcome =
-        SqlRecordedEvent.decide(
-            request,
-            recorded(event).map(found -> comparable(found, event)),
-            known -> flow.decide(request, types.of(event.kind()), known, room));
+        recorded
+            .flatMap(found -> found.refusal(request))
+            .orElseGet(() -> flow.decide(request, types.of(event.kind()), known, room));
     if (outcome instanceof AdvanceOutcome.Stale && event.seq() <= flow.seq()) {
       return new AdvanceOutcome.Stale(
           flow.seq(), FlowBaseTable.covering(tx, flow.id(), event.seq()).orElse(0L));

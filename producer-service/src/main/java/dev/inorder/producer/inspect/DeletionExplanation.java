@@ -85,7 +85,7 @@ final class DeletionExplanation {
     var report = situation.report();
     // The holds are there for as long as an erasure is unfinished, and it is the last event.
     long seq = report.flow().seq();
-    if (report.erasureHolds().isEmpty() || usual.holder() == Holder.NOBODY) {
+    if (report.deleted().holds().isEmpty() || usual.holder() == Holder.NOBODY) {
       return usual;
     }
     if (usual.seq() < seq) {
@@ -142,7 +142,7 @@ final class DeletionExplanation {
    */
   static Explanation ofEnded(FlowReport report, Optional<Epoch.Restored> restored) {
     long seq = report.flow().seq();
-    var holds = report.erasureHolds();
+    var holds = report.deleted().holds();
     var keeper = holds.stream().filter(hold -> isAcknowledged(hold, report)).findFirst();
     if (keeper.isPresent()) {
       return notErasedAt(keeper.get(), seq);
@@ -209,6 +209,6 @@ final class DeletionExplanation {
   }
 
   private static boolean isHeldBy(FlowReport report, Hold.By by) {
-    return report.erasureHolds().stream().anyMatch(hold -> hold.by() == by);
+    return report.deleted().holds().stream().anyMatch(hold -> hold.by() == by);
   }
 }

@@ -99,11 +99,6 @@ public record FlowReport(
         gone);
   }
 
-  /** Who has yet to erase the flow. */
-  public List<Hold> erasureHolds() {
-    return deleted.holds();
-  }
-
   /** The flow as far as all of some readers have come. Nothing is accepted if there is none. */
   public FlowReport atReaders(Predicate<String> names) {
     var some = readers.stream().filter(reader -> names.test(reader.name())).toList();

@@ -1,7 +1,6 @@
 package dev.inorder.producer.recovery;
 
 import dev.inorder.event.Base;
-import dev.inorder.event.Digest;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
@@ -11,7 +10,6 @@ import dev.inorder.event.Intervention.Done;
 import dev.inorder.event.Intervention.NotApplicable;
 import dev.inorder.event.Intervention.NotFound;
 import dev.inorder.event.Intervention.Outcome;
-import dev.inorder.event.Signature;
 import dev.inorder.flowtypes.FlowTypeTable;
 import dev.inorder.producer.model.BuiltInFlow;
 import dev.inorder.producer.model.OperatorAction.OutboxAction;
@@ -29,13 +27,11 @@ import dev.inorder.producer.store.QuarantineTable;
 import dev.inorder.producer.store.RedeliveryTable;
 import dev.inorder.producer.store.SqlFlowReports;
 import dev.inorder.producer.store.SqlOutboxArchive;
-import dev.inorder.producer.store.VoidedTable;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -100,11 +96,6 @@ public record OutboxInterventionStore(
               .map(entry -> SqlOutbox.redeliver(tx, entry, request.by(), clock.instant()))
               .toList());
     });
-  }
-
-  /** Who voided which of the events at the consumer. */
-  public Map<Digest, Signature> voided(List<OutboxEntry> entries) {
-    return VoidedTable.find(database, entries);
   }
 
   private static Outcome decide(Snapshot view, OutboxEntry entry) {

@@ -10,7 +10,6 @@ import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * The committed event whose id a request uses. A large body is read only if the request is long
@@ -99,17 +98,12 @@ public record SqlRecordedEvent(
     return load(view, requested, bytes).orElseThrow();
   }
 
-  /** Applies the advance rule, unless the sizes already show a conflict. */
-  public static AdvanceOutcome decide(
-      Advance request,
-      Optional<SqlRecordedEvent> recorded,
-      Function<Optional<Event>, AdvanceOutcome> rule) {
-    if (recorded.isPresent() && recorded.get().isDamaged) {
-      return new AdvanceOutcome.Damaged(recorded.get().id);
+  /** Refuses a request without the advance rule: the body is damaged, or the sizes conflict. */
+  public Optional<AdvanceOutcome> refusal(Advance request) {
+    if (isDamaged) {
+      return Optional.of(new AdvanceOutcome.Damaged(id));
     }
-    return recorded.isPresent() && recorded.get().event.isEmpty()
-        ? request.conflictAt(recorded.get().flow, recorded.get().seq)
-        : rule.apply(recorded.flatMap(SqlRecordedEvent::event));
+    return event.isEmpty() ? Optional.of(request.conflictAt(flow, seq)) : Optional.empty();
   }
 
   public static SqlRecordedEvent read(Row row) {

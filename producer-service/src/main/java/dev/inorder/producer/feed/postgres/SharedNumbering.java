@@ -1,6 +1,7 @@
 package dev.inorder.producer.feed.postgres;
 
 import dev.inorder.kit.service.Loop;
+import dev.inorder.kit.service.Mutex;
 import dev.inorder.producer.feed.Numbering;
 import dev.inorder.producer.feed.postgres.OpenSpans.Run;
 import dev.inorder.storage.Database;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Gives PostgreSQL's committed events consecutive numbers in the feed. It numbers what one snapshot
@@ -121,7 +121,7 @@ public final class SharedNumbering implements Numbering {
 
   private final String replica = UUID.randomUUID().toString();
   private final Database database;
-  private final ReentrantLock lock = new ReentrantLock();
+  private final Mutex lock = new Mutex();
 
   /** The last state in which there was nothing to number. */
   private volatile String searched = "";
@@ -174,8 +174,7 @@ public final class SharedNumbering implements Numbering {
 
   @Override
   public long numberNew() {
-    lock.lock();
-    try {
+    try (var held = lock.hold()) {
       Pass pass;
       do {
         Loop.endStepIfClosed();
@@ -187,8 +186,6 @@ public final class SharedNumbering implements Numbering {
       } while (pass.hasMore);
       searched = pass.head == pass.state.head ? pass.state.fingerprint() : "";
       return pass.head;
-    } finally {
-      lock.unlock();
     }
   }
 
