@@ -23,7 +23,6 @@ import dev.inorder.consumer.model.StepOutcome;
 import dev.inorder.consumer.progress.ChangeFeed;
 import dev.inorder.consumer.progress.ChangeRoutes;
 import dev.inorder.consumer.progress.SqlChanges;
-import dev.inorder.consumer.progress.SqlInterventionChanges;
 import dev.inorder.consumer.progress.SqlUnhandled;
 import dev.inorder.consumer.progress.UnhandledFeed;
 import dev.inorder.consumer.recovery.InboxInterventionStore;
@@ -133,10 +132,7 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
     types = new SqlFlowTypes(database, LateSchemas.OMIT, clock, this::registered);
     queue = new QueueStore(database, origin, clock, shared.runners::queued);
     overview = new OverviewStore(database);
-    feed =
-        new ChangeFeed(
-            new SqlInterventionChanges(
-                database, new SqlChanges(new SqlProgressPositions(database))));
+    feed = new ChangeFeed(new SqlChanges(new SqlProgressPositions(database)));
     applier = new SqlApplier(database, clock, round -> applied(round, List.of()));
     deleting = new EventDeleter(deletions(), shared.settings.retention(), clock, shared.deletions);
 

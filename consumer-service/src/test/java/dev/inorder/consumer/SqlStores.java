@@ -8,7 +8,6 @@ import dev.inorder.consumer.inbox.SqlInbox;
 import dev.inorder.consumer.inspect.OverviewStore;
 import dev.inorder.consumer.inspect.ProjectionStore;
 import dev.inorder.consumer.progress.SqlChanges;
-import dev.inorder.consumer.progress.SqlInterventionChanges;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.consumer.store.OperatorActionStore;
 import dev.inorder.fixtures.Engine;
@@ -44,7 +43,7 @@ public final class SqlStores {
         inbox(database, limits, clock),
         new SqlApplier(database, clock, ignored -> {}),
         new ProjectionStore(database),
-        new SqlInterventionChanges(database, new SqlChanges(new SqlProgressPositions(database))),
+        new SqlChanges(new SqlProgressPositions(database)),
         new SchemaStore(database),
         new OverviewStore(database),
         new OperatorActionStore(database),
