@@ -23,8 +23,9 @@ import java.util.Set;
  * (protocol.md, Sources).
  *
  * @param others the keys of the additional sources, at least one
+ * @param endpoint sends a request to the source that it names, or else to the first pipeline
  */
-record OmittedSource(List<String> others, First first, Other other) {
+record OmittedSource(List<String> others, Request request, Route.Endpoint endpoint) {
   /** A flow type's numbers must keep their spelling. */
   private static final JsonMapper JSON =
       JsonMapper.builder()
@@ -38,18 +39,6 @@ record OmittedSource(List<String> others, First first, Other other) {
 
   /** The statuses that say that a flow or event is not there, or not as the request expects. */
   private static final Set<Integer> MISSES = Set.of(404, 409);
-
-  /** Sends the request to the first pipeline. */
-  @FunctionalInterface
-  interface First {
-    Response respond() throws InterruptedException;
-  }
-
-  /** Sends the request to an additional source. */
-  @FunctionalInterface
-  interface Other {
-    Response respond(String key) throws InterruptedException;
-  }
 
   /** A relay always means the first pipeline, which it may be about to use for the first time. */
   static boolean isRelays(Route route, Request request) {
@@ -67,8 +56,8 @@ record OmittedSource(List<String> others, First first, Other other) {
   }
 
   /** The response while nothing has been delivered to the first pipeline. */
-  Response fromOthers(Route route, Request request) throws InterruptedException {
-    if (isShared(route, request)) {
+  Response fromOthers(Route route) throws InterruptedException {
+    if (isShared(route)) {
       var shared = askFirst();
       if (others.size() > 1 || (shared.status() != 404 && !isEmptyList(shared))) {
         return isMiss(shared) || document(shared).has("items") ? withOthers(shared) : shared;
@@ -77,18 +66,18 @@ record OmittedSource(List<String> others, First first, Other other) {
     if (others.size() > 1) {
       throw ambiguous();
     }
-    return other.respond(others.getFirst());
+    return endpoint.answer(request.with(SourceRoutes.SOURCE, others.getFirst()));
   }
 
   /** Even an unused first pipeline stores registered flow types, and pauses and resumes. */
-  private static boolean isShared(Route route, Request request) {
+  private boolean isShared(Route route) {
     return route.path().startsWith("/flow-types")
         || (route.path().equals("/acts") && !request.query().containsKey("flow_id"));
   }
 
   private Response askFirst() throws InterruptedException {
     try {
-      return first.respond();
+      return endpoint.answer(request);
     } catch (RequestRejected e) {
       if (!MISSES.contains(e.problem().status())) {
         throw e;

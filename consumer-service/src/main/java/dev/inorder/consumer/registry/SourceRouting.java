@@ -54,10 +54,8 @@ public record SourceRouting<P extends Pipeline>(SourceRegistry<P> pipelines) {
     if (others.isEmpty()) {
       return answer(request, route);
     }
-    var omitted =
-        new OmittedSource(
-            others, () -> answer(request, route), key -> answer(request.with(SOURCE, key), route));
-    return pipelines.first().isUnused() ? omitted.fromOthers(first, request) : omitted.fromFirst();
+    var omitted = new OmittedSource(others, request, sent -> answer(sent, route));
+    return pipelines.first().isUnused() ? omitted.fromOthers(first) : omitted.fromFirst();
   }
 
   /**
