@@ -25,18 +25,12 @@ public final class OperatorActionTable {
       "INSERT INTO act (act, flow_id, at, actor, reason) VALUES (?, ?, ?, ?, ?)";
   private static final String ADD_ON_SCHEMA =
       "INSERT INTO act (act, schema, at, actor, reason) VALUES (?, ?, ?, ?, ?)";
-  private static final String LIST =
-      """
-      SELECT position, at, act, flow_id, schema, actor, reason, event_id, seq, digest, subscription
-      FROM act
-      WHERE position < ? ORDER BY position DESC LIMIT ?\
-      """;
+  private static final String SELECT =
+      "SELECT position, at, act, flow_id, schema, actor, reason, event_id, seq, digest, subscription FROM act";
+
+  private static final String LIST = SELECT + " WHERE position < ? ORDER BY position DESC LIMIT ?";
   private static final String LIST_ON_FLOW =
-      """
-      SELECT position, at, act, flow_id, schema, actor, reason, event_id, seq, digest, subscription
-      FROM act
-      WHERE flow_id = ? AND position < ? ORDER BY position DESC LIMIT ?\
-      """;
+      SELECT + " WHERE flow_id = ? AND position < ? ORDER BY position DESC LIMIT ?";
 
   private static final String ADD_ON_EVENT =
       """
@@ -45,11 +39,7 @@ public final class OperatorActionTable {
       """;
 
   private static final String ON_EVENTS =
-      """
-      SELECT position, at, act, flow_id, schema, actor, reason, event_id, seq, digest, subscription
-      FROM act
-      WHERE event_id IS NOT NULL AND position >= ? ORDER BY position LIMIT ?\
-      """;
+      SELECT + " WHERE event_id IS NOT NULL AND position >= ? ORDER BY position LIMIT ?";
 
   private static final String VOIDED =
       "SELECT digest FROM act WHERE act = 'void' AND flow_id IN (?)";

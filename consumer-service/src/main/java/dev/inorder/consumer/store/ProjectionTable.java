@@ -23,23 +23,14 @@ import java.util.SequencedMap;
 
 /** The table {@code projection} holds each flow's state and last applied seq. */
 public final class ProjectionTable {
-  private static final String FIND =
-      "SELECT flow_id, last_seq, state, amount, history, type FROM projection WHERE flow_id = ?";
-  private static final String FIND_ALL =
-      """
-      SELECT flow_id, last_seq, state, amount, history, type FROM projection
-      WHERE flow_id IN (?)\
-      """;
-  private static final String LIST =
-      """
-      SELECT flow_id, last_seq, state, amount, history, type FROM projection
-      WHERE flow_id > ? ORDER BY flow_id LIMIT ?\
-      """;
+  private static final String SELECT =
+      "SELECT flow_id, last_seq, state, amount, history, type FROM projection";
+
+  private static final String FIND = SELECT + " WHERE flow_id = ?";
+  private static final String FIND_ALL = SELECT + " WHERE flow_id IN (?)";
+  private static final String LIST = SELECT + " WHERE flow_id > ? ORDER BY flow_id LIMIT ?";
   private static final String LIST_OF_TYPE =
-"""
-SELECT flow_id, last_seq, state, amount, history, type FROM projection
-WHERE type = ? AND flow_id > ? ORDER BY flow_id LIMIT ?\
-""";
+      SELECT + " WHERE type = ? AND flow_id > ? ORDER BY flow_id LIMIT ?";
 
   /** PostgreSQL rejects the transaction if a row has changed since it was read. */
   private static final Sql MOVE =

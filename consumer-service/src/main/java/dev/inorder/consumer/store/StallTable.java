@@ -22,15 +22,12 @@ import java.util.Optional;
 
 /** The table {@code stall} lists the flows that have a gap or are blocked. */
 public final class StallTable {
-  private static final String FIND =
-      "SELECT position, flow_id, seq, event_id, reason, since FROM stall WHERE flow_id = ?";
-  private static final String FIND_ALL =
-      "SELECT position, flow_id, seq, event_id, reason, since FROM stall WHERE flow_id IN (?)";
-  private static final String LIST =
-      """
-      SELECT position, flow_id, seq, event_id, reason, since FROM stall
-      WHERE position > ? ORDER BY position LIMIT ?\
-      """;
+  private static final String SELECT =
+      "SELECT position, flow_id, seq, event_id, reason, since FROM stall";
+
+  private static final String FIND = SELECT + " WHERE flow_id = ?";
+  private static final String FIND_ALL = SELECT + " WHERE flow_id IN (?)";
+  private static final String LIST = SELECT + " WHERE position > ? ORDER BY position LIMIT ?";
 
   private static final String ADD_GAP = "INSERT INTO stall (flow_id, seq, since) VALUES (?, ?, ?)";
   private static final String ADD_BLOCK =
