@@ -79,7 +79,7 @@ public record SchemaStore(Database database) {
    *
    * @param isSupported whether it is decoded
    * @param blockedFlows how many flows wait for just that, counted up to {@link
-   *     Overview#COUNTED_UP_TO}
+   *     InboxTotals#COUNTED_UP_TO}
    */
   public record Support(boolean isSupported, long blockedFlows) {}
 }

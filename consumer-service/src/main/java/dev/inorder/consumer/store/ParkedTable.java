@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /** The table {@code parked}. */
 public final class ParkedTable {
-  /** How many parked flows are {@linkplain Parked#isStalled stalled}, as a scalar query. */
+  /** How many parked flows are {@linkplain ParkedFlow#isStalled stalled}, as a scalar query. */
   public static final String STALLED =
       "(SELECT count(*) FROM (SELECT 1 FROM parked WHERE reason <> 'missing' OR tries > 0 LIMIT 10000) AS stalled)";
 
