@@ -63,8 +63,7 @@ public final class ConsumerService implements AutoCloseable {
   private final SubscriptionRunners runners;
   private final UpstreamWiring upstreams;
   private final HttpServer server;
-  private final SubscriptionStore store;
-  private final Topics topics;
+  private final Subscriptions subscriptions;
   private final Optional<ReplicaHeartbeat> heartbeat;
 
   /**
@@ -89,8 +88,7 @@ public final class ConsumerService implements AutoCloseable {
     this.runners = runners;
     this.pipelines = pipelines;
     this.server = server;
-    this.store = subscriptions.store();
-    this.topics = subscriptions.topics();
+    this.subscriptions = subscriptions;
     this.heartbeat = heartbeat;
   }
 
@@ -304,7 +302,7 @@ public final class ConsumerService implements AutoCloseable {
   }
 
   public Set<String> pausedSubscriptions() {
-    return store.list().stream()
+    return subscriptions.store().list().stream()
         .filter(each -> each.pause().isPresent())
         .map(Subscription::name)
         .collect(toSet());
@@ -325,7 +323,7 @@ public final class ConsumerService implements AutoCloseable {
     pipelines.all().forEach(each -> each.feed.close());
     server.close();
     runners.close();
-    topics.close();
+    subscriptions.topics().close();
     heartbeat.ifPresent(ReplicaHeartbeat::close);
     pipelines.close();
   }

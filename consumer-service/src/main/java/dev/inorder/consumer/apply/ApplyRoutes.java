@@ -20,8 +20,6 @@ import java.util.function.Function;
 /** Applying on request. */
 public record ApplyRoutes(
     ManualApplier applying, OperatorActionStore actions, InstantSource clock) {
-  private static final String RULE = "must be an integer from 1 to " + ManualApplier.MOST_STEPS;
-
   private static final Set<String> MEMBERS = Set.of("max_steps");
   private static final Set<String> MEMBERS_FOR_ONE = Set.of("max_steps", "actor", "reason");
 
@@ -35,7 +33,7 @@ public record ApplyRoutes(
   }
 
   private Response applyOne(Request request) {
-    var flow = HttpQueries.flow(request.path("flow_id"));
+    var flow = HttpQueries.flowInPath(request);
     var asked = asked(request, MEMBERS_FOR_ONE, Signature::readIfGiven);
     // Before it is done, so that it is known also of a run that fails half way.
     asked.by().ifPresent(by -> actions.applying(flow, by, clock.instant()));
@@ -61,8 +59,6 @@ public record ApplyRoutes(
   }
 
   private static long mostSteps(Fields fields) {
-    return fields
-        .whole("max_steps", RULE, steps -> 1 <= steps && steps <= ManualApplier.MOST_STEPS)
-        .orElse(0L);
+    return JsonRequests.whole(fields, "max_steps", 1, ManualApplier.MOST_STEPS).orElse(0L);
   }
 }

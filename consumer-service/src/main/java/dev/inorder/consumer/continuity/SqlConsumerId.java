@@ -25,9 +25,7 @@ public final class SqlConsumerId {
   public static Supplier<String> onServer(Database database) {
     return () -> {
       long start =
-          database
-              .poll(view -> view.find(SERVER_START, row -> row.integer(1)), ignored -> false)
-              .orElseThrow();
+          database.poll(view -> view.one(SERVER_START, row -> row.integer(1)), ignored -> false);
       return of(database, Long.toString(start));
     };
   }

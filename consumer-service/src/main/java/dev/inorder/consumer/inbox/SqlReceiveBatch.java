@@ -61,20 +61,18 @@ final class SqlReceiveBatch {
       for (var entry : InboxTable.findAll(tx, came.stream().map(Event::eventId).toList())) {
         events.put(entry.header().eventId(), entry);
       }
-      InboxTable.findHolders(tx, came).forEach(held -> holders.put(held.step(), held.event()));
+      holders.putAll(InboxTable.findHolders(tx, came));
       archived.addAll(SqlInboxArchive.findAlike(tx, came));
       projections.putAll(ProjectionTable.findAll(tx, flows));
     }
   }
 
   private static boolean mayBeKnown(Snapshot view, List<Event> events) {
-    return view.find(
-            MAY_BE_KNOWN,
-            ignored -> true,
-            TextArray.of(events, event -> event.eventId().value()),
-            TextArray.of(events, event -> event.flowId().value()),
-            events.stream().mapToLong(Event::seq).toArray())
-        .isPresent();
+    return view.exists(
+        MAY_BE_KNOWN,
+        TextArray.of(events, event -> event.eventId().value()),
+        TextArray.of(events, event -> event.flowId().value()),
+        events.stream().mapToLong(Event::seq).toArray());
   }
 
   /** Applies {@link ReceiveRule} to an event, after those that were added so far. */

@@ -46,7 +46,7 @@ public record ProjectionRoutes(
   }
 
   private Response show(Request request) {
-    var id = HttpQueries.flow(request.path("flow_id"));
+    var id = HttpQueries.flowInPath(request);
     var flow =
         projections
             .find(id)

@@ -17,6 +17,7 @@ import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -130,7 +131,7 @@ public final class InboxTable {
   private InboxTable() {}
 
   public static boolean isEmpty(Snapshot view) {
-    return view.find(ANY, ignored -> true).isEmpty();
+    return !view.exists(ANY);
   }
 
   public static Optional<InboxEntry> find(Snapshot view, EventId event) {
@@ -143,16 +144,13 @@ public final class InboxTable {
   }
 
   /** Which events have the places of others in their flows. */
-  public static List<Holder> findHolders(Snapshot view, List<Event> events) {
+  public static Map<FlowSeq, EventId> findHolders(Snapshot view, List<Event> events) {
     var places = events.stream().map(event -> List.of(event.flowId().value(), event.seq()));
-    return view.list(FIND_HOLDERS, Holder::read, places.toList());
-  }
-
-  public record Holder(FlowSeq step, EventId event) {
-    static Holder read(Row row) {
-      var step = new FlowSeq(new FlowId(row.text(1)), row.integer(2));
-      return new Holder(step, new EventId(row.text(3)));
-    }
+    return view.map(
+        FIND_HOLDERS,
+        row -> new FlowSeq(new FlowId(row.text(1)), row.integer(2)),
+        row -> new EventId(row.text(3)),
+        places.toList());
   }
 
   public static void keep(Transaction tx, List<InboxEntry> entries) {

@@ -24,8 +24,6 @@ public record SqlLazyEntry(InboxEntry header) {
 
   /** The entry with its body. */
   public InboxEntry load(Snapshot view) {
-    return header.body().isEmpty()
-        ? view.find(LOAD, InboxTable::entry, header.position()).orElseThrow()
-        : header;
+    return header.body().isEmpty() ? view.one(LOAD, InboxTable::entry, header.position()) : header;
   }
 }

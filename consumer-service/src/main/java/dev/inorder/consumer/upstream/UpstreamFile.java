@@ -2,6 +2,7 @@ package dev.inorder.consumer.upstream;
 
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.event.SourceId;
+import dev.inorder.event.Word;
 import dev.inorder.kit.proxy.Proxies;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.kit.service.Settings;
@@ -17,7 +18,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * A mapping from names to upstreams, in a node's file or in one of its own. All faults are {@link
@@ -162,9 +162,7 @@ public final class UpstreamFile {
     if (!value.isPresent()) {
       throw value.invalid("is missing; it must be " + rule);
     }
-    return Stream.of(Definition.From.values())
-        .filter(from -> from.word().equals(value.text().toLowerCase(Locale.ROOT)))
-        .findFirst()
+    return Word.parse(Definition.From.class, value.text().toLowerCase(Locale.ROOT))
         .orElseThrow(() -> value.invalid("must be " + rule));
   }
 }
