@@ -18,7 +18,6 @@ import dev.inorder.consumer.subscription.queue.Sources;
 import dev.inorder.consumer.subscription.topic.Topics;
 import dev.inorder.event.Signature;
 import java.security.SecureRandom;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -93,14 +92,11 @@ public record Subscriptions(
    * @throws InvalidSubscription if it is refused
    */
   public Result put(Definition definition) {
-    definition
-        .webhook()
-        .map(Definition.Webhook::url)
-        .filter(url -> !policy.hosts.allows(url))
-        .ifPresent(url -> {
-          throw new InvalidSubscription(
-              definition.name(), "/webhook/url", policy.hosts.refusal(url));
-        });
+    var url = definition.webhook().map(Definition.Webhook::url);
+    if (url.isPresent() && !policy.hosts.allows(url.get())) {
+      throw new InvalidSubscription(
+          definition.name(), "/webhook/url", policy.hosts.refusal(url.get()));
+    }
     policy.sqlWorkers.ifPresent(roles -> roles.requireExisting(definition));
     var whole =
         stored(definition).map(old -> definition.withKeysOf(old.definition())).orElse(definition);
@@ -242,13 +238,6 @@ public record Subscriptions(
 
   private Subscription created(Definition definition, boolean isDeclared) {
     long id = IDS.nextLong(1, 1L << 48);
-    return new Subscription(
-        id,
-        definition,
-        isDeclared,
-        starts(definition),
-        Optional.empty(),
-        Optional.empty(),
-        Instant.EPOCH);
+    return Subscription.unstored(id, definition, isDeclared, starts(definition));
   }
 }

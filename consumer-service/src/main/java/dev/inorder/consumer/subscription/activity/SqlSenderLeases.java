@@ -102,12 +102,7 @@ public final class SqlSenderLeases implements SenderLeases {
 
   @Override
   public List<Activity> activity(Subscription paused) {
-    var definition = paused.definition();
-    var timeout =
-        definition
-            .kafka()
-            .map(kafka -> kafka.timeout())
-            .orElseGet(() -> definition.webhook().orElseThrow().timeout());
+    var timeout = paused.definition().destination().orElseThrow().timeout();
     return database
         .read(view -> view.find(FIND, Lease::read, paused.id()))
         .map(lease -> lease.activity(timeout))

@@ -52,6 +52,8 @@ public record Definition(
 
   /** Where the consumer sends the events. */
   public sealed interface Destination {
+    Duration timeout();
+
     /** Whether a receiver's verdict on one holds for the other. Only the limits may differ then. */
     boolean isSameEndpoint(Destination other);
   }

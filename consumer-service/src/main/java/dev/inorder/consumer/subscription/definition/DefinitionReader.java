@@ -266,6 +266,18 @@ public final class DefinitionReader {
     return List.copyOf(texts);
   }
 
+  /** The entries of a destination's {@code headers}, or none if that is at fault as a whole. */
+  static Json.Members headerMembers(Fields destination, int limit) {
+    var member = destination.value("headers").orElseGet(Json.PassedOver::new);
+    if (member instanceof Json.Members given && given.size() <= limit) {
+      return given;
+    }
+    var rule =
+        "must be an object that maps at most %d header names to their values".formatted(limit);
+    destination.fault("headers", JsonType.OBJECT.fault(rule, member));
+    return new Json.Members(Map.of(), Set.of(), 0);
+  }
+
   /** Reads {@code webhook.headers}. Its faults never repeat a value. */
   static final class WebhookHeaders {
     private static final int MAX_HEADERS = 16;
@@ -282,14 +294,7 @@ public final class DefinitionReader {
 
     /** The valid headers, by name. The faults of the others are added to {@code webhook}. */
     static Map<String, String> read(Fields webhook) {
-      var member = webhook.value("headers").orElseGet(Json.PassedOver::new);
-      if (!(member instanceof Json.Members given) || given.size() > MAX_HEADERS) {
-        var rule =
-            "must be an object that maps at most %d header names to their values"
-                .formatted(MAX_HEADERS);
-        webhook.fault("headers", JsonType.OBJECT.fault(rule, member));
-        return Map.of();
-      }
+      var given = headerMembers(webhook, MAX_HEADERS);
       Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
       given
           .members()

@@ -48,30 +48,21 @@ public final class Handover {
    * @throws InvalidSubscription if that has no progress to give
    */
   static Optional<Subscription> predecessor(Definition wanted, List<Subscription> stored) {
-    return wanted
-        .predecessor()
-        .map(name -> {
-          var old =
-              stored.stream()
-                  .filter(each -> each.name().equals(name))
-                  .findFirst()
-                  .orElseThrow(() ->
-                      refused(
-                          wanted,
-                          name,
-                          "which does not exist; correct the name, or use now or beginning"));
-          old.pause()
-              .map(Subscription.Condition::reason)
-              .filter(Handover::isMoved)
-              .ifPresent(reason -> {
-                throw refused(
-                    wanted,
-                    name,
-                    "but only one subscription can take it over, and that is "
-                        + reason.substring(MOVED.length(), reason.indexOf(';')));
-              });
-          return old;
-        });
+    if (!(wanted.from() instanceof Definition.Predecessor(var name))) {
+      return Optional.empty();
+    }
+    var old = stored.stream().filter(each -> each.name().equals(name)).findFirst();
+    if (old.isEmpty()) {
+      throw refused(
+          wanted, name, "which does not exist; correct the name, or use now or beginning");
+    }
+    if (old.get().isHandedOver()) {
+      var reason = old.get().pause().orElseThrow().reason();
+      var successor = reason.substring(MOVED.length(), reason.indexOf(';'));
+      throw refused(
+          wanted, name, "but only one subscription can take it over, and that is " + successor);
+    }
+    return old;
   }
 
   /**

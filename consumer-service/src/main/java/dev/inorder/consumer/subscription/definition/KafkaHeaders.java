@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.joining;
 import dev.inorder.event.Fault;
 import dev.inorder.event.Fields;
 import dev.inorder.event.Json;
-import dev.inorder.event.JsonType;
 import dev.inorder.event.Word;
 import java.util.Collections;
 import java.util.Map;
@@ -53,14 +52,7 @@ public final class KafkaHeaders {
 
   /** The valid headers, by name. The faults of the others are added to {@code kafka}. */
   static Map<String, String> read(Fields kafka) {
-    var member = kafka.value("headers").orElseGet(Json.PassedOver::new);
-    if (!(member instanceof Json.Members given) || given.size() > MAX_HEADERS) {
-      var rule =
-          "must be an object that maps at most %d header names to their values"
-              .formatted(MAX_HEADERS);
-      kafka.fault("headers", JsonType.OBJECT.fault(rule, member));
-      return Map.of();
-    }
+    var given = DefinitionReader.headerMembers(kafka, MAX_HEADERS);
     Map<String, String> headers = new TreeMap<>();
     given
         .members()

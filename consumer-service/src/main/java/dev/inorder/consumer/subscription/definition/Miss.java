@@ -43,6 +43,10 @@ public record Miss(Cause cause, String flow, long firstSeq, long lastSeq, boolea
     }
   }
 
+  public static Miss ofEvent(Cause cause, String flow, long seq, boolean isHistory) {
+    return new Miss(cause, flow, seq, seq, isHistory);
+  }
+
   /**
    * The flows of a lost source are unknown, so its key takes their place, in a form that no flow ID
    * has.

@@ -36,6 +36,13 @@ public record Subscription(
   /** Since when and why. */
   public record Condition(Instant since, String reason) {}
 
+  /** One that is about to be stored. */
+  public static Subscription unstored(
+      long id, Definition definition, boolean isDeclared, Map<String, Long> starts) {
+    return new Subscription(
+        id, definition, isDeclared, starts, Optional.empty(), Optional.empty(), Instant.EPOCH);
+  }
+
   public String name() {
     return definition.name();
   }

@@ -273,14 +273,7 @@ public final class SubscriptionStore {
     }
     Handover.inheritedPause(old).ifPresent(by -> pause(tx, list(tx, wanted.name()).getFirst(), by));
     var left =
-        new Subscription(
-            wanted.id(),
-            old.definition(),
-            old.isDeclared(),
-            wanted.starts(),
-            Optional.empty(),
-            Optional.empty(),
-            wanted.createdAt());
+        Subscription.unstored(wanted.id(), old.definition(), old.isDeclared(), wanted.starts());
     write(tx, left, "create");
     pause(tx, left, Handover.pauseFor(wanted.name()));
   }
