@@ -185,11 +185,6 @@ public final class AccountingStore {
   }
 
   private SqlReplayEvents events(Snapshot view) {
-    return new SqlReplayEvents(
-        view,
-        subscription,
-        SubscriptionFeedTable.find(view, id)
-            .map(SubscriptionFeedTable.ReadPosition::position)
-            .orElse(start));
+    return new SqlReplayEvents(view, subscription, SubscriptionFeedTable.position(view, id, start));
   }
 }

@@ -11,6 +11,7 @@ import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.queue.SqlQueueFiller.Filled;
 import dev.inorder.consumer.subscription.queue.SubscriptionEventTable.SqlFutureFailures;
+import dev.inorder.consumer.subscription.queue.SubscriptionFeedTable.ReadPosition;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.SourceId;
 import dev.inorder.storage.Database;
@@ -93,7 +94,7 @@ public final class QueueStore {
     if (attempts.isEmpty() && isCaughtUp && isCaughtUp(seen.orElseThrow(), subscription)) {
       return QueueProgress.CAUGHT_UP;
     }
-    long end = seen.map(SubscriptionFeedTable.ReadPosition::end).orElseGet(this::position);
+    long end = seen.map(ReadPosition::end).orElseGet(this::position);
     var definition = isCaughtUp ? Optional.<Definition>empty() : stored.get();
     if (seen.filter(feed -> !feed.kinds().isEmpty()).isEmpty()) {
       // A subscription that is new to this source may be one that a restore has lost, whose
@@ -130,16 +131,14 @@ public final class QueueStore {
    * one may have a newer definition.
    */
   private void noteKinds(
-      Subscription subscription,
-      Optional<SubscriptionFeedTable.ReadPosition> seen,
-      Definition definition) {
+      Subscription subscription, Optional<ReadPosition> seen, Definition definition) {
     if (seen.filter(feed -> feed.hasKindsOf(definition)).isPresent()) {
       return;
     }
     List<String> before =
         database.writeReadCommitted(tx -> {
           var feed = lock(tx, subscription);
-          return feed.kinds().equals(seen.map(SubscriptionFeedTable.ReadPosition::kinds).orElse(""))
+          return feed.kinds().equals(seen.map(ReadPosition::kinds).orElse(""))
               ? filler(tx, subscription, feed).changeKinds(definition)
               : List.of();
         });
@@ -280,17 +279,16 @@ public final class QueueStore {
     });
   }
 
-  private SubscriptionFeedTable.ReadPosition lock(Transaction tx, Subscription subscription) {
+  private ReadPosition lock(Transaction tx, Subscription subscription) {
     return SubscriptionFeedTable.lock(
         tx, subscription.id(), start(subscription), continuity.stamp());
   }
 
-  private SqlQueueFiller filler(
-      Transaction tx, Subscription subscription, SubscriptionFeedTable.ReadPosition feed) {
+  private SqlQueueFiller filler(Transaction tx, Subscription subscription, ReadPosition feed) {
     return new SqlQueueFiller(tx, subscription, feed, start(subscription), clock.instant());
   }
 
-  private boolean isCaughtUp(SubscriptionFeedTable.ReadPosition feed, Subscription subscription) {
+  private boolean isCaughtUp(ReadPosition feed, Subscription subscription) {
     return feed.isCaughtUp(subscription.definition()) && feed.stamp().equals(continuity.stamp());
   }
 

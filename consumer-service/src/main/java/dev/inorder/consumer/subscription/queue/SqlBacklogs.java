@@ -5,6 +5,7 @@ import dev.inorder.consumer.subscription.definition.Backlog;
 import dev.inorder.consumer.subscription.definition.Backlog.Failure;
 import dev.inorder.consumer.subscription.definition.KindPatterns;
 import dev.inorder.consumer.subscription.definition.Subscription;
+import dev.inorder.consumer.subscription.queue.SubscriptionFeedTable.ReadPosition;
 import dev.inorder.event.FlowId;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
@@ -139,7 +140,7 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
   private Backlog notQueued(Optional<FlowId> flow) {
     long id = subscription.id();
     var feed = SubscriptionFeedTable.find(view, id);
-    long position = feed.map(SubscriptionFeedTable.ReadPosition::position).orElse(start);
+    long position = feed.map(ReadPosition::position).orElse(start);
     boolean hasWork = feed.filter(row -> !row.isPlain(subscription.definition())).isPresent();
     var history = hasWork ? KindHistoryTable.find(view, id) : KindHistory.since(0, List.of());
     long toReplay =
@@ -157,7 +158,7 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
             Optional.empty(),
             MissTable.count(view, id, flow),
             toReplay,
-            feed.map(SubscriptionFeedTable.ReadPosition::queued).orElse(0L));
+            feed.map(ReadPosition::queued).orElse(0L));
     Row.Reader<Backlog> matching =
         row -> {
           var kind = row.text("kind");

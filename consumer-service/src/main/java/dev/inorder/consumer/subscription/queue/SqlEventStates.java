@@ -57,10 +57,7 @@ final class SqlEventStates {
     this.view = view;
     this.subscription = subscription;
     this.start = start;
-    this.read =
-        SubscriptionFeedTable.find(view, subscription.id())
-            .map(SubscriptionFeedTable.ReadPosition::position)
-            .orElse(start);
+    this.read = SubscriptionFeedTable.position(view, subscription.id(), start);
     this.history = KindHistoryTable.find(view, subscription.id());
   }
 
@@ -89,17 +86,11 @@ final class SqlEventStates {
             first);
     List<EventStates> ranges = new ArrayList<>();
     if (first > 1) {
-      boolean isUnread =
-          Optional.ofNullable(effects.get(first))
-              .filter(effect -> effect.position > read)
-              .isPresent();
-      ranges.add(
-          new EventStates(
-              1,
-              first - 1,
-              isUnread || view.exists(ANY_RECORD_BEFORE, arguments)
-                  ? State.UNKNOWN
-                  : State.PASSED));
+      var oldest = effects.get(first);
+      boolean isUnread = oldest != null && oldest.position > read;
+      var state =
+          isUnread || view.exists(ANY_RECORD_BEFORE, arguments) ? State.UNKNOWN : State.PASSED;
+      ranges.add(new EventStates(1, first - 1, state));
     }
     for (long seq = first; seq <= last; seq++) {
       var unrecorded =

@@ -5,6 +5,7 @@ import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.definition.SkipTable;
 import dev.inorder.consumer.subscription.definition.Subscription;
+import dev.inorder.consumer.subscription.queue.SubscriptionFeedTable.ReadPosition;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.AppliedEvent;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.Excused;
 import dev.inorder.consumer.subscription.queue.SubscriptionGate.Missed;
@@ -27,11 +28,7 @@ import java.util.function.LongFunction;
  * @param start the position after which the subscription begins
  */
 record SqlQueueFiller(
-    Transaction tx,
-    Subscription subscription,
-    SubscriptionFeedTable.ReadPosition feed,
-    long start,
-    Instant now) {
+    Transaction tx, Subscription subscription, ReadPosition feed, long start, Instant now) {
   /** What is left to do, and whether the queue has got events. */
   record Filled(QueueProgress left, boolean hasNews) {}
 

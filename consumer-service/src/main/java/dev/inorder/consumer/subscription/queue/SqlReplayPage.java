@@ -279,7 +279,7 @@ final class SqlReplayPage {
             id,
             flows)) {
       each.cause.ifPresentOrElse(
-          cause -> misses.add(new Miss(cause, each.flow, each.seq, each.seq, each.isHistory)),
+          cause -> misses.add(Miss.ofEvent(cause, each.flow, each.seq, each.isHistory)),
           () -> skips.add(new FlowSeq(new FlowId(each.flow), each.seq)));
     }
     MissTable.add(tx, subscription, misses, now);

@@ -223,13 +223,7 @@ final class SubscriptionEventTable {
       var removed =
           tx.list(
               DELETE,
-              row ->
-                  new Miss(
-                      Miss.Cause.KIND_ABSENT,
-                      row.text(1),
-                      row.integer(2),
-                      row.integer(2),
-                      row.flag(3)),
+              row -> Miss.ofEvent(Miss.Cause.KIND_ABSENT, row.text(1), row.integer(2), row.flag(3)),
               id,
               kinds(subscription));
       tx.changeEach(

@@ -167,6 +167,11 @@ final class SubscriptionFeedTable {
     return view.find(FIND, ReadPosition::read, id);
   }
 
+  /** The position up to which it has read the effects, which is its start until it has a row. */
+  static long position(Snapshot view, long id, long start) {
+    return find(view, id).map(ReadPosition::position).orElse(start);
+  }
+
   /** Creates the row if it is missing. Every replica locks it before it changes the queue. */
   static ReadPosition lock(Transaction tx, long id, long start, String stamp) {
     return tx.find(LOCK.in(tx), ReadPosition::read, id)

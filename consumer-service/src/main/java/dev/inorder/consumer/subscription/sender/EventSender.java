@@ -189,15 +189,10 @@ final class EventSender implements Sender {
 
   private List<Response> deliver(Started started) {
     var event = started.run.first();
-    var doubt =
-        new Doubt(
-            started.run.queue(),
-            new Miss(
-                Miss.Cause.STRAY_RESPONSE,
-                event.flow().value(),
-                event.seq(),
-                event.seq(),
-                event.isHistory().orElse(false)));
+    boolean isHistory = event.isHistory().orElse(false);
+    var miss =
+        Miss.ofEvent(Miss.Cause.STRAY_RESPONSE, event.flow().value(), event.seq(), isHistory);
+    var doubt = new Doubt(started.run.queue(), miss);
     try {
       return senders.deliver(
           started.client, runner.subscription(), started.run, () -> doubts.add(doubt));
