@@ -71,7 +71,7 @@ public record SubscriptionFlowRoutes(Subscriptions subscriptions, QueueStore que
   }
 
   private Response act(Request request, What what, String done) {
-    var flow = HttpQueries.flow(request.path("flow_id"));
+    var flow = HttpQueries.flowInPath(request);
     var fields = JsonRequests.fields(request, HttpInterventions.members("seq"));
     var given = Intervention.read(fields);
     Optional<Long> seq = fields.has("seq") ? fields.seq("seq") : Optional.empty();

@@ -9,7 +9,6 @@ import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.definition.Skip;
 import dev.inorder.consumer.subscription.definition.Subscription;
-import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.consumer.subscription.failure.ErrorGroup;
 import dev.inorder.kit.http.Timestamp;
 import java.math.BigDecimal;
@@ -168,14 +167,12 @@ final class SubscriptionJson {
   }
 
   private static ObjectNode status(Subscription subscription, Backlog backlog) {
-    var state =
-        subscription
-            .pause()
-            .map(ignored -> "paused")
-            .or(() -> subscription.outage().map(ignored -> "down"));
-    var body =
-        ConsumerJson.object().put("name", subscription.name()).put("state", state.orElse("active"));
-    subscription.pause().or(subscription::outage).ifPresent(why -> condition(body, why));
+    var unpaused = subscription.outage().isPresent() ? "down" : "active";
+    var state = subscription.pause().isPresent() ? "paused" : unpaused;
+    var body = ConsumerJson.object().put("name", subscription.name()).put("state", state);
+    var condition = subscription.pause().or(subscription::outage);
+    condition.ifPresent(
+        why -> body.put("since", Timestamp.of(why.since())).put("reason", why.reason()));
     body.put("lag", backlog.lag()).put("missed", backlog.missed());
     if (backlog.toReplay() > 0) {
       body.put("to_replay", backlog.toReplay());
@@ -183,9 +180,5 @@ final class SubscriptionJson {
     backlog.oldest().ifPresent(at -> body.put("oldest_unhandled_at", Timestamp.of(at)));
     backlog.lastFailure().ifPresent(last -> body.set("last_error", failure(last)));
     return body;
-  }
-
-  private static void condition(ObjectNode body, Condition condition) {
-    body.put("since", Timestamp.of(condition.since())).put("reason", condition.reason());
   }
 }

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 
 /** Defines, shows, pauses and resumes subscriptions. They span all sources. */
 public record SubscriptionRoutes(Subscriptions subscriptions) {
@@ -74,17 +75,11 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
             throw SourceRoutes.unusable(source, cause);
           }
         });
+    Function<QueueStore, Boolean> isNamed =
+        queue -> queue.label().equals(key) || queue.source().map(SourceId::value).equals(key);
     var chosen =
         queues.stream()
-            .filter(queue ->
-                key.isEmpty()
-                    || sources
-                        .attempt(
-                            queue,
-                            each ->
-                                each.label().equals(key)
-                                    || each.source().map(SourceId::value).equals(key))
-                        .orElse(false))
+            .filter(queue -> key.isEmpty() || sources.attempt(queue, isNamed).orElse(false))
             .toList();
     if (chosen.isEmpty()) {
       throw Request.invalid(
@@ -175,11 +170,10 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
     boolean isForced = JsonRequests.isSet(fields, "force");
     JsonRequests.requireNone(fields.faults());
     var subscription = named(subscriptions, request);
+    var pause = subscription.pause();
     if (!isForced
-        && subscription
-            .pause()
-            .filter(pause -> pause.reason().startsWith(Subscription.REBUILDING))
-            .isPresent()) {
+        && pause.isPresent()
+        && pause.get().reason().startsWith(Subscription.REBUILDING)) {
       return conflict(
           "rebuild_unfinished",
           "A rebuild is unfinished",

@@ -95,13 +95,9 @@ public record TopicRoutes(Subscriptions subscriptions) {
         JsonRequests.fields(
             request, HttpInterventions.members("change", "topic", "keep_partitions", "force"));
     var change = fields.word("change", Change.class);
-    Optional<String> topic =
-        fields.has("topic")
-            ? fields.spelled(
-                "topic",
-                "must be the name of a topic",
-                text -> Optional.of(text).filter(name -> name.matches("[\\w.-]{1,249}")))
-            : Optional.empty();
+    var topic =
+        JsonRequests.optionalText(
+            fields, "topic", "must be the name of a topic", name -> name.matches("[\\w.-]{1,249}"));
     boolean keeps = JsonRequests.isSet(fields, "keep_partitions");
     if (keeps && change.filter(each -> each != Change.PARTITIONS).isPresent()) {
       fields.fault("keep_partitions", "applies only to the change partitions");
