@@ -16,14 +16,10 @@ import java.util.stream.Stream;
  * @param type as {@link dev.inorder.event.Kind#type}
  */
 record Fold(long seq, Standing standing, History history, Optional<String> type) {
-  private static Fold start() {
-    return new Fold(0, FlowType.START, History.START, Optional.empty());
-  }
-
   /** Where a flow's stored events begin. */
   static Fold start(Optional<BaseRow> base) {
     return base.map(row -> new Fold(row.place().seq(), row.standing(), row.history(), row.type()))
-        .orElseGet(Fold::start);
+        .orElseGet(() -> new Fold(0, FlowType.START, History.START, Optional.empty()));
   }
 
   /** A base event stands in for all events up to its seq, so those may be missing. */

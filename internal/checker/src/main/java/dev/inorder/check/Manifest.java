@@ -146,9 +146,7 @@ final class Manifest {
   }
 
   private static long number(FrozenFile database, String sql) {
-    try (var rows = database.rows(sql, row -> row.integer(1))) {
-      return rows.present().orElseThrow();
-    }
+    return database.find(sql, row -> row.integer(1)).orElseThrow();
   }
 
   private static String digest(Path copy) {

@@ -184,9 +184,7 @@ public final class Sources {
     }
   }
 
-  static Optional<String> text(FrozenDatabase database, String sql, String... arguments) {
-    try (var rows = database.rows(sql, row -> row.text(1), arguments)) {
-      return rows.present();
-    }
+  static Optional<String> text(FrozenDatabase database, String sql) {
+    return database.find(sql, row -> row.text(1));
   }
 }

@@ -57,7 +57,7 @@ public record Ledger<T>(Optional<Rows<T>> rows, Function<T, FlowSeq> place) {
 
   /** Where the next row belongs. */
   public Optional<FlowSeq> next() {
-    return rows.flatMap(Rows::present).map(place);
+    return peek().map(place);
   }
 
   /** The next row, which stays the next. */
@@ -67,7 +67,7 @@ public record Ledger<T>(Optional<Rows<T>> rows, Function<T, FlowSeq> place) {
 
   /** Takes the next row if it belongs there. */
   public Optional<T> take(FlowSeq there) {
-    var row = rows.flatMap(Rows::present).filter(present -> place.apply(present).equals(there));
+    var row = peek().filter(present -> place.apply(present).equals(there));
     if (row.isPresent()) {
       rows.orElseThrow().next();
     }
