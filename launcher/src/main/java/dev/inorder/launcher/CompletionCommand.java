@@ -4,12 +4,14 @@ import dev.inorder.event.FlowShape;
 import dev.inorder.event.Kind;
 import dev.inorder.launcher.terminal.ExitCode;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.ITypeInfo;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Parameters;
@@ -56,7 +58,7 @@ final class CompletionCommand implements Callable<Integer> {
 
   private static ArgSpec withWords(String command, ArgSpec argument) {
     var name = argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
-    var words = words(command + " " + name);
+    var words = words(command + " " + name, argument.typeInfo());
     if (words.isEmpty()) {
       return argument;
     }
@@ -66,12 +68,17 @@ final class CompletionCommand implements Callable<Integer> {
   }
 
   /** Words that a shell offers for an option or an argument; what is right the programs decide. */
-  private static List<String> words(String argument) {
+  private static List<String> words(String argument, ITypeInfo type) {
     return switch (argument) {
-      case "up SERVICE" -> List.of("producer", "consumer", "relay");
+      case "up SERVICE",
+          "types ACTION",
+          "subscriptions ACTION",
+          "restore producer|consumer|all",
+          "listen --from",
+          "completion SHELL" ->
+          type.getEnumConstantNames().stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
       case "advance KIND" -> FlowShape.RESERVATION.kinds().stream().map(Kind::value).toList();
       case "advance --wait" -> List.of("accepted", "applied");
-      case "types ACTION" -> List.of("list", "show", "validate", "register");
       case "flow --show" ->
           List.of("attention", "to_send", "to_apply", "gap", "blocked", "quarantined", "unhandled");
       case "outbox --accepted" -> List.of("true", "false");
@@ -79,25 +86,8 @@ final class CompletionCommand implements Callable<Integer> {
       case "inbox --state" -> List.of("pending", "blocked", "applied");
       case "projection --progress" -> List.of("idle", "ready", "gap", "blocked");
       case "projection --state" -> List.copyOf(FlowShape.RESERVATION.states());
-      case "subscriptions ACTION" ->
-          List.of(
-              "list",
-              "show",
-              "errors",
-              "pause",
-              "resume",
-              "retry",
-              "skip",
-              "replay",
-              "cancel",
-              "rebuild",
-              "acknowledge",
-              "delete");
       case "readers ACTION" -> List.of("list", "show", "delete");
-      case "restore producer|consumer|all" -> List.of("producer", "consumer", "all");
-      case "listen --from" -> List.of("now", "beginning");
       case "schema SERVICE" -> List.of("producer", "consumer");
-      case "completion SHELL" -> List.of("bash", "zsh");
       default -> List.of();
     };
   }
