@@ -44,10 +44,6 @@ public final class SourceOption {
     }
   }
 
-  public static SourceId parse(String text) {
-    return SourceId.parse(text).orElseThrow(() -> wrongUse("--source " + SourceId.RULE));
-  }
-
   /** A source's name or ID, as it was typed. */
   public static String key(String text) {
     if (!ServiceName.isValid(text) && SourceId.parse(text).isEmpty()) {

@@ -279,8 +279,7 @@ final class Recommit {
   private void noteRefusal(JsonNode item, String cause) {
     var advance = item.path("event");
     if (type(advance).isPresent() && refusedAfterSeq.size() < FLOWS_REMEMBERED) {
-      refusedAfterSeq.merge(
-          advance.path("flow_id").asText(), advance.path("expected_seq").asLong(), Math::min);
+      refusedAfterSeq.merge(flow(item), seq(item) - 1, Math::min);
     }
     // A pass can meet an event twice: in the inbox, and in its flow.
     var id = advance.path("event_id").asText();

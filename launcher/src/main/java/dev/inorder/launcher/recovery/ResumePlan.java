@@ -5,7 +5,6 @@ import dev.inorder.event.Kind;
 import dev.inorder.launcher.client.Server;
 import dev.inorder.launcher.recovery.InboxReplay.Holder;
 import dev.inorder.launcher.recovery.LostEvents.Lost;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -122,8 +121,7 @@ final class ResumePlan {
     Map<String, Claim> byFlow = new HashMap<>();
     Map<Map.Entry<String, Long>, Claim> bySeq = new HashMap<>();
     Map<String, Claim> byId = new HashMap<>();
-    List<Claim> claims = new ArrayList<>();
-    shares.forEach(share -> claims.addAll(share.claims()));
+    var claims = shares.stream().flatMap(share -> share.claims().stream()).toList();
     for (var claim : claims) {
       var event = claim.event;
       rival(byFlow, event.flow(), claim)

@@ -7,7 +7,6 @@ import dev.inorder.launcher.terminal.Terminal;
 import dev.inorder.launcher.terminal.Text;
 import dev.inorder.types.internal.Durations;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -88,7 +87,7 @@ record RetentionText(Servers servers, Terminal terminal, Optional<Duration> prev
     }
     List<String> lines = new ArrayList<>();
     for (var hold : found.path("held")) {
-      var age = Text.ago(hold.path("oldest").asText(), Instant.now());
+      var age = Text.age(hold.path("oldest"));
       // A service before release 0.5 sends neither holder nor advice.
       var code = (hold.path("by").asText() + " " + hold.path("name").asText()).strip();
       lines.addAll(
