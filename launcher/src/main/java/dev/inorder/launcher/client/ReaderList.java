@@ -1,7 +1,6 @@
 package dev.inorder.launcher.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.inorder.launcher.terminal.ExactJson;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,8 +13,7 @@ public record ReaderList(JsonNode response) {
   public static final Query READERS = new Query("/readers");
 
   public static ReaderList of(Server producer) {
-    return new ReaderList(
-        producer.findIfSupported(READERS).orElseGet(ExactJson.MAPPER::createObjectNode));
+    return new ReaderList(producer.getOrEmpty(READERS));
   }
 
   public boolean hasRelay() {

@@ -9,7 +9,6 @@ import dev.inorder.kit.service.ServiceName;
 import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.launcher.terminal.CommandFailed;
-import dev.inorder.launcher.terminal.ExactJson;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -83,9 +82,7 @@ public final class ReaderOption {
 
   private static JsonNode upstreams(String name, Server consumer) {
     try {
-      return consumer
-          .findIfSupported(Servers.UPSTREAMS)
-          .orElseGet(ExactJson.MAPPER::createObjectNode);
+      return consumer.getOrEmpty(Servers.UPSTREAMS);
     } catch (CommandFailed e) {
       // The advice after the cause is for this service's own consumer.
       throw refused(

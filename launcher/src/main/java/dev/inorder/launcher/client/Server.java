@@ -96,6 +96,17 @@ public final class Server {
     return answer.status() == 404 ? Optional.empty() : Optional.of(requireDone(answer).body());
   }
 
+  /** The response, or an empty object from an older service that lacks the route. */
+  public JsonNode getOrEmpty(Query query) {
+    return findIfSupported(query).orElseGet(ExactJson.MAPPER::createObjectNode);
+  }
+
+  /** The message for a feature that this service is too old for. */
+  public String tooOldFor(String feature, String release) {
+    return "the %s at %s does not support %s; upgrade it to release %s or newer"
+        .formatted(service.word(), url(), feature, release);
+  }
+
   /** Ends the command if another program answers here, which does not have the same list. */
   public void requireRightService() {
     var list = new Query(service == Service.CONSUMER ? "/inbox" : "/outbox").with("limit", 1);

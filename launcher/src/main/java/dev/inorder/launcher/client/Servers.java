@@ -126,9 +126,7 @@ public final class Servers {
   }
 
   public List<JsonNode> upstreams() {
-    return consumer().findIfSupported(UPSTREAMS).stream()
-        .flatMap(found -> found.path("items").valueStream())
-        .toList();
+    return consumer().getOrEmpty(UPSTREAMS).path("items").valueStream().toList();
   }
 
   /** The upstream that is read into a source, if there is one. */

@@ -27,10 +27,8 @@ record SourceOverview(
     lines.add(
         "flows: %,d blocked, %,d with a gap"
             .formatted(json.at("/flows/blocked").asLong(), json.at("/flows/gap").asLong()));
-    servers
-        .consumer()
-        .findIfSupported(new Query("/subscriptions"))
-        .ifPresent(all -> lines.addAll(SubscriptionText.needingAttention(all.path("items"))));
+    var subscriptions = servers.consumer().getOrEmpty(new Query("/subscriptions"));
+    lines.addAll(SubscriptionText.needingAttention(subscriptions.path("items")));
     servers
         .upstream(source)
         .ifPresent(upstream -> {

@@ -87,9 +87,9 @@ final class SourceTimeline implements Supplier<List<JsonNode>> {
   private List<JsonNode> stalls() {
     var parked =
         consumer
-            .findIfSupported(new Query("/parked").with("limit", PAGE).with("source", source))
-            .stream()
-            .flatMap(page -> page.path("items").valueStream())
+            .getOrEmpty(new Query("/parked").with("limit", PAGE).with("source", source))
+            .path("items")
+            .valueStream()
             .map(each -> entry("parked", each));
     var blocked =
         consumer

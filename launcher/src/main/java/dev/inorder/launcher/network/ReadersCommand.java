@@ -119,10 +119,7 @@ public final class ReadersCommand extends ClientCommand {
     return new ReaderList(
         producer
             .find(ReaderList.READERS)
-            .orElseThrow(() ->
-                refused(
-                    "the producer at %s does not support readers; upgrade it to release 0.3 or newer"
-                        .formatted(producer.url()))));
+            .orElseThrow(() -> refused(producer.tooOldFor("readers", "0.3"))));
   }
 
   private static Query reader(String name) {

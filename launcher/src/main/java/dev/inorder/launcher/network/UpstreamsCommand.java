@@ -41,10 +41,7 @@ public final class UpstreamsCommand extends ClientCommand {
         (ObjectNode)
             consumer
                 .find(Servers.UPSTREAMS)
-                .orElseThrow(() ->
-                    refused(
-                        "the consumer at %s does not support upstreams; upgrade it to release 0.3 or newer"
-                            .formatted(consumer.url())));
+                .orElseThrow(() -> refused(consumer.tooOldFor("upstreams", "0.3")));
     var upstreams = select(response.path("items"));
     response.putArray("items").addAll(upstreams);
     var lines = new ArrayList<>(new NetworkText(output.terminal()).upstreams(upstreams));

@@ -51,10 +51,9 @@ final class TypeCopy {
 
   private static Map<String, JsonNode> definitions(Server server, Query list) {
     Map<String, JsonNode> byType = new TreeMap<>();
-    server
-        .findIfSupported(list)
-        .ifPresent(found ->
-            found.path("items").forEach(each -> byType.put(each.path("type").asText(), each)));
+    for (var each : server.getOrEmpty(list).path("items")) {
+      byType.put(each.path("type").asText(), each);
+    }
     return byType;
   }
 

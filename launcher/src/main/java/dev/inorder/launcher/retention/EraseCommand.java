@@ -106,9 +106,7 @@ public final class EraseCommand extends ClientCommand {
   private CommandFailed explainNotFound(CommandFailed failure) {
     var producer = servers.producer();
     if (producer.findIfSupported(new Query("/retention")).isEmpty()) {
-      return failure.behind(
-          "the producer at %s does not support erasure; upgrade it to release 0.3 or newer"
-              .formatted(producer.url()));
+      return failure.behind(producer.tooOldFor("erasure", "0.3"));
     }
     return ReceivedFlow.inUpstreams(servers, flow).stream()
         .findFirst()

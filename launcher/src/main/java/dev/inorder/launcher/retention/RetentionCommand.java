@@ -57,7 +57,6 @@ public final class RetentionCommand extends ClientCommand {
   private Optional<String> source = Optional.empty();
 
   private final ObjectNode report = ExactJson.MAPPER.createObjectNode();
-  private ExitCode exitCode = ExitCode.DONE;
 
   @Override
   public Integer call() {
@@ -67,12 +66,12 @@ public final class RetentionCommand extends ClientCommand {
     } else {
       addServices(query);
     }
-    if (exitCode == ExitCode.DONE && !report.has("producer") && !report.has("sources")) {
-      exitCode = ExitCode.UNAVAILABLE;
+    if (output.exitCode() == ExitCode.DONE && !report.has("producer") && !report.has("sources")) {
+      output.failLater(ExitCode.UNAVAILABLE);
     }
     output.print(
         report, () -> new RetentionText(servers, output.terminal(), period()).lines(report));
-    return exitCode.code();
+    return output.exitCode().code();
   }
 
   private Optional<Duration> period() {
@@ -141,9 +140,7 @@ public final class RetentionCommand extends ClientCommand {
               if (server.findIfSupported(new Query(query.path())).isPresent()) {
                 return server.get(query); // It is the source that is unknown.
               }
-              throw refused(
-                  "the %s at %s does not support retention; upgrade it to release 0.3 or newer"
-                      .formatted(service, server.url()));
+              throw refused(server.tooOldFor("retention", "0.3"));
             });
     return new Progress(1)
         .during(
@@ -162,7 +159,7 @@ public final class RetentionCommand extends ClientCommand {
       if (isExpected
           || servers.nodeFile().isPresent()
           || !(e.getCause() instanceof ConnectException)) {
-        exitCode = e.exitCode();
+        output.failLater(e.exitCode());
       }
     }
   }

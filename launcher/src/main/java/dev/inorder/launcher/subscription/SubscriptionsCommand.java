@@ -183,9 +183,7 @@ public final class SubscriptionsCommand extends ClientCommand {
   /** Tells a consumer that predates subscriptions from an unknown name. */
   static CommandFailed explained(CommandFailed failure, Server consumer) {
     return failure.isNotFound() && consumer.find(SUBSCRIPTIONS).isEmpty()
-        ? failure.asRefusal(
-            "the consumer at %s does not support subscriptions; upgrade it to release 0.2 or newer"
-                .formatted(consumer.url()))
+        ? failure.asRefusal(consumer.tooOldFor("subscriptions", "0.2"))
         : failure;
   }
 
