@@ -11,9 +11,9 @@ public record SqlActivity(Database database) {
 
   private static final String POSITIONS =
       """
-      SELECT (SELECT max(position) FROM inbox_log), (SELECT max(position) FROM effect),
-        (SELECT max(position) FROM stall), (SELECT max(position) FROM audit),
-        (SELECT sum(schema) FROM schema_support WHERE supported = 1)\
+      SELECT (SELECT max(position) FROM inbox_log) AS inbox, (SELECT max(position) FROM effect) AS effect,
+        (SELECT max(position) FROM stall) AS stall, (SELECT max(position) FROM audit) AS audit,
+        (SELECT sum(schema) FROM schema_support WHERE supported = 1) AS schemas\
       """;
 
   private static final String END_OF_PAGE =
@@ -45,10 +45,10 @@ public record SqlActivity(Database database) {
             POSITIONS,
             row ->
                 new Positions(
-                    row.integer(1),
-                    row.integer(2),
-                    row.integer(3),
-                    row.integer(4) + " " + row.integer(5)))
+                    row.integer("inbox"),
+                    row.integer("effect"),
+                    row.integer("stall"),
+                    row.integer("audit") + " " + row.integer("schemas")))
         .orElseThrow();
   }
 

@@ -30,7 +30,7 @@ public record SqlUnhandled(Database database, InstantSource clock) {
 
   private static final String FIRST_EVENTS =
       """
-      SELECT flow_id, seq, (SELECT at FROM effect WHERE position = first.position), error FROM (
+      SELECT flow_id, seq, (SELECT at FROM effect WHERE position = first.position) AS at, error FROM (
         SELECT flow_id, seq, position, error FROM subscription_event AS own
         WHERE subscription = ?1 AND %s AND %s ORDER BY position LIMIT (SELECT ?2)
       ) AS first\
@@ -95,14 +95,14 @@ public record SqlUnhandled(Database database, InstantSource clock) {
     Row.Reader<UnhandledEvent> reader =
         row ->
             new UnhandledEvent(
-                new FlowId(row.text(1)),
-                row.integer(2),
+                new FlowId(row.text("flow_id")),
+                row.integer("seq"),
                 subscription.name(),
                 cause,
-                row.time(3).orElse(Instant.EPOCH),
+                row.time("at").orElse(Instant.EPOCH),
                 (condition.isPresent()
                         ? condition
-                        : row.optionalText(4).map(secrets::hide).map(Failure::summary))
+                        : row.optionalText("error").map(secrets::hide).map(Failure::summary))
                     .map(SqlUnhandled::shorten));
     return view.list(sql, reader, subscription.id(), UnhandledFeed.LIMIT).stream();
   }

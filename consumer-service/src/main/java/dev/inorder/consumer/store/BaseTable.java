@@ -19,8 +19,8 @@ import java.util.Optional;
 public final class BaseTable {
   private static final String FIND_ALL =
       """
-      SELECT flow_id, type, base_seq, base_state, amount, coalesce(base_history, CASE WHEN base_seq = last_seq THEN history END),
-        (SELECT seq FROM erasure WHERE flow_id = projection.flow_id)
+      SELECT flow_id, type, base_seq, base_state, amount, coalesce(base_history, CASE WHEN base_seq = last_seq THEN history END) AS history,
+        (SELECT seq FROM erasure WHERE flow_id = projection.flow_id) AS erased_seq
       FROM projection WHERE flow_id IN (?) AND base_seq IS NOT NULL\
       """;
 
@@ -89,7 +89,7 @@ public final class BaseTable {
   public static Map<FlowId, Base> findAll(Snapshot view, List<FlowId> flows) {
     return view.map(
         FIND_ALL,
-        row -> new FlowId(row.text(1)),
+        row -> new FlowId(row.text("flow_id")),
         BaseTable::base,
         flows.stream().map(FlowId::value).toList());
   }
@@ -111,13 +111,13 @@ public final class BaseTable {
   }
 
   private static Base base(Row row) {
-    boolean isErased = row.integer(7) > 0;
+    boolean isErased = row.integer("erased_seq") > 0;
     return new Base(
-        new FlowId(row.text(1)),
-        row.optionalText(2),
-        row.integer(3),
-        new Standing(row.text(4), row.integer(5)),
-        History.of(row.optionalText(6).filter(ignored -> !isErased)),
+        new FlowId(row.text("flow_id")),
+        row.optionalText("type"),
+        row.integer("base_seq"),
+        new Standing(row.text("base_state"), row.integer("amount")),
+        History.of(row.optionalText("history").filter(ignored -> !isErased)),
         isErased);
   }
 }

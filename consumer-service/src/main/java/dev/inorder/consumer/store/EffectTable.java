@@ -111,13 +111,13 @@ public final class EffectTable {
 
   private static Effect effect(Row row) {
     return new Effect(
-        row.integer(1),
-        new EventId(row.text(2)),
-        new FlowId(row.text(3)),
-        row.integer(4),
-        Kind.parse(row.text(5)).orElseGet(() -> new Kind(Damage.DAMAGED.word())),
-        row.integer(6),
-        row.time(7),
-        row.optionalText(8));
+        row.integer("position"),
+        new EventId(row.text("event_id")),
+        new FlowId(row.text("flow_id")),
+        row.integer("seq"),
+        Kind.parse(row.text("kind")).orElseGet(() -> new Kind(Damage.DAMAGED.word())),
+        row.integer("held"),
+        row.time("at"),
+        row.optionalText("voided_to"));
   }
 }

@@ -32,7 +32,7 @@ public final class InboxTable {
   private static final String FIND_ALL =
       """
       SELECT position, event_id, flow_id, seq,
-        CASE WHEN octet_length(body) <= 4096 THEN body ELSE '' END,
+        CASE WHEN octet_length(body) <= 4096 THEN body ELSE '' END AS body,
         traceparent, state, reason, received_at, committed_at, voided
       FROM inbox WHERE event_id IN (?1)
       UNION ALL
@@ -215,15 +215,15 @@ public final class InboxTable {
 
   public static InboxEntry entry(Row row) {
     return new InboxEntry(
-        row.integer(1),
-        new EventId(row.text(2)),
-        new FlowId(row.text(3)),
-        row.integer(4),
-        row.text(5),
-        new EventContext(row.optionalText(6).flatMap(TraceParent::parse), row.time(10)),
-        Word.parse(InboxState.class, row.text(7)).orElseThrow(),
-        row.optionalText(8).map(StallTable::reason),
-        row.time(9),
+        row.integer("position"),
+        new EventId(row.text("event_id")),
+        new FlowId(row.text("flow_id")),
+        row.integer("seq"),
+        row.text("body"),
+        new EventContext(row.optionalText("traceparent").flatMap(TraceParent::parse), row.time("committed_at")),
+        Word.parse(InboxState.class, row.text("state")).orElseThrow(),
+        row.optionalText("reason").map(StallTable::reason),
+        row.time("received_at"),
         false);
   }
 }

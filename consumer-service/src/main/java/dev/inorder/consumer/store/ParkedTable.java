@@ -48,7 +48,7 @@ public final class ParkedTable {
   private ParkedTable() {}
 
   public static Map<FlowId, ParkedFlow> findAll(Snapshot view, Collection<FlowId> flows) {
-    return view.map(FIND_ALL, row -> new FlowId(row.text(1)), ParkedTable::parked, ids(flows));
+    return view.map(FIND_ALL, row -> new FlowId(row.text("flow_id")), ParkedTable::parked, ids(flows));
   }
 
   public static List<ParkedFlow> list(Snapshot view, Optional<FlowId> after, int limit) {
@@ -101,12 +101,12 @@ public final class ParkedTable {
 
   private static ParkedFlow parked(Row row) {
     return new ParkedFlow(
-        new FlowId(row.text(1)),
-        row.integer(2),
-        row.optionalText(3).map(EventId::new),
-        Word.parse(ParkedFlow.Reason.class, row.text(4)).orElse(ParkedFlow.Reason.MISSING),
-        row.time(5).orElseThrow(),
-        row.integer(6),
-        row.time(7).orElseThrow());
+        new FlowId(row.text("flow_id")),
+        row.integer("seq"),
+        row.optionalText("event_id").map(EventId::new),
+        Word.parse(ParkedFlow.Reason.class, row.text("reason")).orElse(ParkedFlow.Reason.MISSING),
+        row.time("since").orElseThrow(),
+        row.integer("tries"),
+        row.time("retry_at").orElseThrow());
   }
 }

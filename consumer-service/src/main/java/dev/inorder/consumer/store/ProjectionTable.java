@@ -135,10 +135,10 @@ public final class ProjectionTable {
 
   public static Projection projection(Row row) {
     return new Projection(
-        new FlowId(row.text(1)),
-        row.integer(2),
-        new Standing(row.text(3), row.integer(4)),
-        History.of(row.optionalText(5)),
-        row.optionalText(6));
+        new FlowId(row.text("flow_id")),
+        row.integer("last_seq"),
+        new Standing(row.text("state"), row.integer("amount")),
+        History.of(row.optionalText("history")),
+        row.optionalText("type"));
   }
 }

@@ -19,7 +19,7 @@ public record SqlLazyEntry(InboxEntry header) {
 
   static SqlLazyEntry read(Row row) {
     var header = InboxTable.entry(row);
-    return new SqlLazyEntry(row.flag(11) ? header.voided() : header);
+    return new SqlLazyEntry(row.flag("voided") ? header.voided() : header);
   }
 
   /** The entry with its body. */

@@ -18,7 +18,7 @@ public final class SqlUnappliedEvents {
   private static final String TO_APPLY =
       """
       SELECT position, event_id, flow_id, seq,
-        CASE WHEN octet_length(body) <= 4096 THEN body ELSE '' END,
+        CASE WHEN octet_length(body) <= 4096 THEN body ELSE '' END AS body,
         traceparent, state, reason, received_at, committed_at, voided
       FROM inbox WHERE state <> 'applied' AND flow_id = ? AND seq > ? ORDER BY seq LIMIT (SELECT ?)\
       """;
@@ -26,8 +26,8 @@ public final class SqlUnappliedEvents {
   /** The same for many flows, within a number of rows. */
   private static final String TO_APPLY_OF_FLOWS =
       """
-      SELECT position, event_id, id, seq,
-        CASE WHEN octet_length(body) <= 4096 THEN body ELSE '' END,
+      SELECT position, event_id, id AS flow_id, seq,
+        CASE WHEN octet_length(body) <= 4096 THEN body ELSE '' END AS body,
         traceparent, state, reason, received_at, committed_at, voided
       FROM unnest(?1::text[], ?2::bigint[]) AS flow (id, after), LATERAL (
         SELECT position, seq, state, reason FROM inbox_pending

@@ -32,9 +32,9 @@ public final class SqlSenderLeases implements SenderLeases {
 
   private static final String FIND =
       """
-      SELECT lease_owner IS NULL OR %s, reported_by = lease_owner, reported_pause = paused_at, in_flight,
-        CAST(now_ms - date_part('epoch', lease_until) * 1000 AS bigint),
-        CAST(now_ms - coalesce(date_part('epoch', lost_lease_until) * 1000, 0) AS bigint), CAST(now_ms - paused_at AS bigint)
+      SELECT lease_owner IS NULL OR %s AS is_quiet, reported_by = lease_owner AS is_reported, reported_pause = paused_at AS has_seen_pause,
+        in_flight, CAST(now_ms - date_part('epoch', lease_until) * 1000 AS bigint) AS ended_ago,
+        CAST(now_ms - coalesce(date_part('epoch', lost_lease_until) * 1000, 0) AS bigint) AS lost_ago, CAST(now_ms - paused_at AS bigint) AS paused_ago
       FROM subscription, (SELECT date_part('epoch', clock_timestamp()) * 1000 AS now_ms) AS clock WHERE id = ?\
       """
           .formatted(HAS_DRAINED);
@@ -57,13 +57,13 @@ public final class SqlSenderLeases implements SenderLeases {
       long pausedAgo) {
     static Lease read(Row row) {
       return new Lease(
-          row.flag(1),
-          row.flag(2),
-          row.flag(3),
-          row.integer(4),
-          row.integer(5),
-          row.integer(6),
-          row.integer(7));
+          row.flag("is_quiet"),
+          row.flag("is_reported"),
+          row.flag("has_seen_pause"),
+          row.integer("in_flight"),
+          row.integer("ended_ago"),
+          row.integer("lost_ago"),
+          row.integer("paused_ago"));
     }
 
     /** No request starts after the end of a lease, and none outlasts its timeout. */

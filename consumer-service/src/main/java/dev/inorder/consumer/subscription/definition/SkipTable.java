@@ -46,7 +46,7 @@ public record SkipTable(Subscription subscription) {
       "SELECT flow_id FROM act WHERE act = 'skip' AND subscription_id = ? AND flow_id IN (?) AND at >= ? AND replayed_at IS NULL";
   private static final String LIST =
       """
-      SELECT position, flow_id, seq, (SELECT kind FROM effect WHERE flow_id = act.flow_id AND seq = act.seq), at, actor, reason
+      SELECT position, flow_id, seq, (SELECT kind FROM effect WHERE flow_id = act.flow_id AND seq = act.seq) AS kind, at, actor, reason
       FROM %s AND %%s ORDER BY position DESC LIMIT ?5\
       """
           .formatted(OPEN);
@@ -160,13 +160,13 @@ public record SkipTable(Subscription subscription) {
         sql,
         row ->
             new Skip(
-                row.integer(1),
+                row.integer("position"),
                 source,
-                new FlowId(row.text(2)),
-                row.integer(3),
-                row.optionalText(4),
-                row.time(5).orElseThrow(),
-                new Signature(row.text(6), row.text(7))),
+                new FlowId(row.text("flow_id")),
+                row.integer("seq"),
+                row.optionalText("kind"),
+                row.time("at").orElseThrow(),
+                new Signature(row.text("actor"), row.text("reason"))),
         arguments);
   }
 }

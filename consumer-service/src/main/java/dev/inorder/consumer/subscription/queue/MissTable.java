@@ -33,14 +33,14 @@ final class MissTable {
 
   private static final String ANY =
       "SELECT 1 FROM subscription_miss WHERE subscription = ? ORDER BY flow_id LIMIT 1";
-  private static final String EVENTS = "CAST(sum(last_seq - first_seq + 1) AS bigint)";
+  private static final String EVENTS = "CAST(sum(last_seq - first_seq + 1) AS bigint) AS events";
   private static final String COUNTED =
       " FROM (SELECT * FROM subscription_miss WHERE subscription = ? ORDER BY flow_id, last_seq LIMIT (SELECT ?)) AS own";
   private static final String COUNT = "SELECT " + EVENTS + COUNTED;
   private static final String COUNT_OF_FLOW =
       "SELECT " + EVENTS + " FROM subscription_miss WHERE subscription = ? AND flow_id = ?";
   private static final String BY_CAUSE =
-      "SELECT cause, min(at), max(at), " + EVENTS + COUNTED + " GROUP BY cause ORDER BY 2, 1";
+      "SELECT cause, min(at) AS first_at, max(at) AS last_at, " + EVENTS + COUNTED + " GROUP BY cause ORDER BY 2, 1";
   private static final String OF_CAUSE =
       "SELECT flow_id, first_seq, last_seq FROM subscription_miss WHERE subscription = ? AND cause = ? ORDER BY flow_id, last_seq LIMIT (SELECT ?)";
 
@@ -126,10 +126,10 @@ final class MissTable {
             BY_CAUSE,
             row ->
                 new Total(
-                    Word.parse(Miss.Cause.class, row.text(1)).orElseThrow(),
-                    row.time(2).orElseThrow(),
-                    row.time(3).orElseThrow(),
-                    row.integer(4)),
+                    Word.parse(Miss.Cause.class, row.text("cause")).orElseThrow(),
+                    row.time("first_at").orElseThrow(),
+                    row.time("last_at").orElseThrow(),
+                    row.integer("events")),
             id,
             Backlog.COUNTED_UP_TO)
         .stream()

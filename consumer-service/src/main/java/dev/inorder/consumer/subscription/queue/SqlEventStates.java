@@ -25,7 +25,7 @@ final class SqlEventStates {
 
   private static final String APPLIED = "SELECT last_seq FROM projection WHERE flow_id = ?";
   private static final String EFFECTS =
-      "SELECT seq, kind, position, voided_to, CASE WHEN %s THEN 1 ELSE 0 END FROM effect WHERE flow_id = ? AND seq >= ?"
+      "SELECT seq, kind, position, voided_to, CASE WHEN %s THEN 1 ELSE 0 END AS is_handed_on FROM effect WHERE flow_id = ? AND seq >= ?"
           .formatted(SubscriptionFeedTable.IS_HANDED_ON);
 
   private static final String RECORDS =
@@ -78,10 +78,10 @@ final class SqlEventStates {
     Map<Long, Effect> effects =
         view.map(
             EFFECTS,
-            row -> row.integer(1),
+            row -> row.integer("seq"),
             row ->
                 new Effect(
-                    row.text(2), row.integer(3), row.optionalText(4).isPresent(), row.flag(5)),
+                    row.text("kind"), row.integer("position"), row.optionalText("voided_to").isPresent(), row.flag("is_handed_on")),
             flow.value(),
             first);
     List<EventStates> ranges = new ArrayList<>();

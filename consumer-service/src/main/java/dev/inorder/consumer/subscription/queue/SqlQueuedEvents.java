@@ -48,9 +48,9 @@ public final class SqlQueuedEvents {
   private static final Sql RUNS =
       Sql.on(
           """
-          SELECT own.flow_id, own.seq, own.attempts, CASE WHEN octet_length(body) <= 4096 THEN body END, traceparent,
-            (SELECT moved_to FROM effect WHERE position = own.position), handled, committed_at,
-            (SELECT name FROM source WHERE one = 1), replayed_at, is_history, CASE WHEN is_history = 0 AND earlier_state IS NULL THEN 1 ELSE 0 END
+          SELECT own.flow_id, own.seq, own.attempts, CASE WHEN octet_length(body) <= 4096 THEN body END AS body, traceparent,
+            (SELECT moved_to FROM effect WHERE position = own.position) AS moved_to, handled, committed_at,
+            (SELECT name FROM source WHERE one = 1) AS source_name, replayed_at, is_history, CASE WHEN is_history = 0 AND earlier_state IS NULL THEN 1 ELSE 0 END AS was_waiting
           FROM (%%s) AS head CROSS JOIN %1$s LIMIT (SELECT ?3)\
           """,
           """
@@ -108,16 +108,16 @@ public final class SqlQueuedEvents {
 
     static Found read(Row row) {
       return new Found(
-          new FlowId(row.text(1)),
-          row.integer(2),
-          (int) row.integer(3),
-          row.optionalText(4).map(body -> EventBody.of(body, row.optionalText(5), row.time(8))),
-          row.optionalText(6),
-          row.integer(7),
-          row.optionalText(9),
-          row.time(10),
-          row.optionalText(11).map("1"::equals),
-          row.flag(12));
+          new FlowId(row.text("flow_id")),
+          row.integer("seq"),
+          (int) row.integer("attempts"),
+          row.optionalText("body").map(body -> EventBody.of(body, row.optionalText("traceparent"), row.time("committed_at"))),
+          row.optionalText("moved_to"),
+          row.integer("handled"),
+          row.optionalText("source_name"),
+          row.time("replayed_at"),
+          row.optionalText("is_history").map("1"::equals),
+          row.flag("was_waiting"));
     }
   }
 

@@ -272,10 +272,10 @@ final class SqlReplayPage {
             UNHANDLED,
             row ->
                 new Unhandled(
-                    row.text(1),
-                    row.integer(2),
-                    Word.parse(Miss.Cause.class, row.text(3)),
-                    row.flag(4)),
+                    row.text("flow_id"),
+                    row.integer("seq"),
+                    Word.parse(Miss.Cause.class, row.text("earlier_state")),
+                    row.flag("is_history")),
             id,
             flows)) {
       each.cause.ifPresentOrElse(
