@@ -37,8 +37,8 @@ final class SqlFeedEvents {
   /** Bodies of more than ?2 bytes are read once it is known that they fit into the page. */
   private static final String ROWS =
       """
-      SELECT position, event_id, flow_id, seq, octet_length(body), CASE WHEN octet_length(body) <= ?2 THEN body END,
-        history, committed_at, traceparent, (SELECT coalesce(type, '') FROM flow WHERE flow.flow_id = outbox.flow_id)
+      SELECT position, event_id, flow_id, seq, octet_length(body) AS bytes, CASE WHEN octet_length(body) <= ?2 THEN body END AS body,
+        history, committed_at, traceparent, (SELECT coalesce(type, '') FROM flow WHERE flow.flow_id = outbox.flow_id) AS type
       FROM outbox WHERE %1$s
       UNION ALL
       SELECT position, event_id, flow_id, seq, octet_length(body), CASE WHEN octet_length(body) <= ?2 THEN body END,
@@ -128,16 +128,16 @@ final class SqlFeedEvents {
 
     static EventRow read(Row row) {
       return new EventRow(
-          row.integer(1),
-          row.text(2),
-          row.text(3),
-          row.integer(4),
-          row.integer(5),
-          row.optionalText(6),
-          row.optionalText(7),
-          row.time(8),
-          row.optionalText(9),
-          row.optionalText(10));
+          row.integer("position"),
+          row.text("event_id"),
+          row.text("flow_id"),
+          row.integer("seq"),
+          row.integer("bytes"),
+          row.optionalText("body"),
+          row.optionalText("history"),
+          row.time("committed_at"),
+          row.optionalText("traceparent"),
+          row.optionalText("type"));
     }
   }
 
@@ -154,7 +154,7 @@ final class SqlFeedEvents {
     var rows =
         view.map(
             ROWS_AT.in(view),
-            row -> row.integer(1),
+            row -> row.integer("position"),
             EventRow::read,
             slots.stream().map(FeedRunTable.Slot::position).toList(),
             READ_AHEAD_BYTES / slots.size());
@@ -254,8 +254,8 @@ final class SqlFeedEvents {
             ? Map.of()
             : view.map(
                 VOIDS,
-                row -> row.text(1),
-                row -> new Signature(row.text(2), row.text(3)),
+                row -> row.text("digest"),
+                row -> new Signature(row.text("actor"), row.text("reason")),
                 rows.stream().map(EventRow::flow).distinct().toList(),
                 reader);
     return rows.stream()

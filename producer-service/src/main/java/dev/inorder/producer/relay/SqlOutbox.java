@@ -32,9 +32,9 @@ public record SqlOutbox(Database database) implements Outbox {
   private static final String UNSENT =
       """
       SELECT position, event_id, flow_id, seq,
-        CASE WHEN octet_length(body) <= ?1 THEN body ELSE '' END,
-        CASE WHEN octet_length(body) <= ?1 THEN traceparent END, 0,
-        CASE WHEN octet_length(body) <= ?1 THEN committed_at END, NULL
+        CASE WHEN octet_length(body) <= ?1 THEN body ELSE '' END AS body,
+        CASE WHEN octet_length(body) <= ?1 THEN traceparent END AS traceparent, 0 AS accepted,
+        CASE WHEN octet_length(body) <= ?1 THEN committed_at END AS committed_at, NULL AS accepted_at
       FROM unsent\
       """;
 

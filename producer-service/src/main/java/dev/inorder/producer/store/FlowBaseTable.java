@@ -20,10 +20,10 @@ public final class FlowBaseTable {
   private static final String SELECT =
       """
       SELECT flow_id, seq, state, position, number,
-        (SELECT type FROM flow WHERE flow_id = base.flow_id),
-        (SELECT amount FROM flow WHERE flow_id = base.flow_id),
-        coalesce(history, (SELECT history FROM flow WHERE flow_id = base.flow_id AND seq = base.seq)),
-        (SELECT seq FROM erasure WHERE flow_id = base.flow_id)
+        (SELECT type FROM flow WHERE flow_id = base.flow_id) AS type,
+        (SELECT amount FROM flow WHERE flow_id = base.flow_id) AS amount,
+        coalesce(history, (SELECT history FROM flow WHERE flow_id = base.flow_id AND seq = base.seq)) AS history,
+        (SELECT seq FROM erasure WHERE flow_id = base.flow_id) AS erasure_seq
       FROM flow_base AS base\
       """;
 
@@ -84,7 +84,7 @@ public final class FlowBaseTable {
   public static Map<FlowId, NumberedBase> findAll(Snapshot view, List<FlowId> flows) {
     return view.map(
         FIND_ALL,
-        row -> new FlowId(row.text(1)),
+        row -> new FlowId(row.text("flow_id")),
         FlowBaseTable::stored,
         flows.stream().map(FlowId::value).toList());
   }
@@ -159,17 +159,17 @@ public final class FlowBaseTable {
   }
 
   private static NumberedBase stored(Row row) {
-    boolean isErased = row.integer(9) > 0;
-    var history = History.of(row.optionalText(8).filter(ignored -> !isErased));
+    boolean isErased = row.integer("erasure_seq") > 0;
+    var history = History.of(row.optionalText("history").filter(ignored -> !isErased));
     return new NumberedBase(
         new Base(
-            new FlowId(row.text(1)),
-            row.optionalText(6),
-            row.integer(2),
-            new Standing(row.text(3), row.integer(7)),
+            new FlowId(row.text("flow_id")),
+            row.optionalText("type"),
+            row.integer("seq"),
+            new Standing(row.text("state"), row.integer("amount")),
             history,
             isErased),
-        row.integer(4),
-        row.integer(5));
+        row.integer("position"),
+        row.integer("number"));
   }
 }

@@ -194,14 +194,13 @@ public final class FlowTable {
         fromSeq);
   }
 
-  /** Reads the columns flow_id, seq, state, amount, history, type and due_at. */
   public static Flow flow(Row row) {
     return new Flow(
-        new FlowId(row.text(1)),
-        row.integer(2),
-        new Standing(row.text(3), row.integer(4)),
-        History.of(row.optionalText(5)),
-        row.optionalText(6),
-        row.time(7));
+        new FlowId(row.text("flow_id")),
+        row.integer("seq"),
+        new Standing(row.text("state"), row.integer("amount")),
+        History.of(row.optionalText("history")),
+        row.optionalText("type"),
+        row.time("due_at"));
   }
 }

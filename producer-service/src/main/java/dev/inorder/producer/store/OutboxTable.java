@@ -98,7 +98,7 @@ public final class OutboxTable {
   private static final String FIND_ALL =
       """
       SELECT position, event_id, flow_id, seq,
-        CASE WHEN octet_length(body) <= ? THEN body ELSE '' END,
+        CASE WHEN octet_length(body) <= ? THEN body ELSE '' END AS body,
         traceparent, accepted, committed_at, accepted_at
       FROM outbox WHERE event_id IN (?)\
       """;
@@ -178,15 +178,15 @@ public final class OutboxTable {
 
   public static OutboxEntry entry(Row row) {
     return new OutboxEntry(
-        row.integer(1),
-        new EventId(row.text(2)),
-        new FlowId(row.text(3)),
-        row.integer(4),
-        row.text(5),
-        row.optionalText(6).flatMap(TraceParent::parse),
-        row.flag(7),
+        row.integer("position"),
+        new EventId(row.text("event_id")),
+        new FlowId(row.text("flow_id")),
+        row.integer("seq"),
+        row.text("body"),
+        row.optionalText("traceparent").flatMap(TraceParent::parse),
+        row.flag("accepted"),
         Optional.empty(),
-        new Times(row.time(8), row.time(9)),
+        new Times(row.time("committed_at"), row.time("accepted_at")),
         Optional.empty(),
         false);
   }

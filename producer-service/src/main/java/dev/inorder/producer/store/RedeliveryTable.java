@@ -61,12 +61,12 @@ public final class RedeliveryTable {
 
   private static OperatorAction redelivery(Row row) {
     return new OperatorAction(
-        row.integer(1),
-        StoredTime.parse(row.text(2)),
-        new FlowId(row.text(3)),
-        new EventId(row.text(4)),
-        new Signature(row.text(5), row.text(6)),
-        Word.parse(OperatorAction.OutboxAction.class, row.text(7))
+        row.integer("position"),
+        StoredTime.parse(row.text("at")),
+        new FlowId(row.text("flow_id")),
+        new EventId(row.text("event_id")),
+        new Signature(row.text("actor"), row.text("reason")),
+        Word.parse(OperatorAction.OutboxAction.class, row.text("act"))
             .map(Word.class::cast)
             .orElse(() -> ERASE));
   }

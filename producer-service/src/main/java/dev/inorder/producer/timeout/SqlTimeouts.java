@@ -36,7 +36,7 @@ public final class SqlTimeouts implements Timeouts {
   private static final String DUE_IN =
       """
       SELECT flow_id, seq, state, amount, history, type, due_at,
-        (SELECT traceparent FROM %s WHERE flow_id = own.flow_id AND seq = own.seq) FROM %s AS own
+        (SELECT traceparent FROM %s WHERE flow_id = own.flow_id AND seq = own.seq) AS traceparent FROM %s AS own
       WHERE due_at <= ? AND (SELECT restored_at FROM epoch ORDER BY number DESC LIMIT 1) IS NULL
       ORDER BY due_at LIMIT (SELECT ?) %s\
       """;
@@ -137,7 +137,7 @@ public final class SqlTimeouts implements Timeouts {
   /** A flow, and the trace context of its last event. */
   private record Due(Flow flow, Optional<TraceParent> trace) {
     static Due read(Row row) {
-      return new Due(FlowTable.flow(row), row.optionalText(8).flatMap(TraceParent::parse));
+      return new Due(FlowTable.flow(row), row.optionalText("traceparent").flatMap(TraceParent::parse));
     }
   }
 

@@ -83,14 +83,14 @@ public record Ledger<T>(Optional<Rows<T>> rows, Function<T, FlowSeq> place) {
       FlowSeq place, long position, Standing standing, History history, Optional<String> type) {
     private static final String OF_PRODUCER =
         """
-        SELECT base.flow_id, base.seq, base.position, base.state, coalesce(flow.amount, 0),
-          coalesce(base.history, CASE WHEN flow.seq = base.seq THEN flow.history END), flow.type
+        SELECT base.flow_id, base.seq, base.position, base.state, coalesce(flow.amount, 0) AS amount,
+          coalesce(base.history, CASE WHEN flow.seq = base.seq THEN flow.history END) AS history, flow.type
         FROM flow_base AS base LEFT JOIN flow ON flow.flow_id = base.flow_id ORDER BY base.flow_id\
         """;
     private static final String OF_CONSUMER =
         """
-        SELECT flow_id, base_seq, base_position, base_state, amount,
-          coalesce(base_history, CASE WHEN last_seq = base_seq THEN history END), type
+        SELECT flow_id, base_seq AS seq, base_position AS position, base_state AS state, amount,
+          coalesce(base_history, CASE WHEN last_seq = base_seq THEN history END) AS history, type
         FROM projection WHERE base_seq IS NOT NULL ORDER BY flow_id\
         """;
 
@@ -116,11 +116,11 @@ public record Ledger<T>(Optional<Rows<T>> rows, Function<T, FlowSeq> place) {
 
     private static BaseRow read(Row row) {
       return new BaseRow(
-          FlowSeq.of(row),
-          row.integer(3),
-          new Standing(row.text(4), row.integer(5)),
-          History.of(row.optionalText(6)),
-          row.optionalText(7));
+          new FlowSeq(row.text("flow_id"), row.integer("seq")),
+          row.integer("position"),
+          new Standing(row.text("state"), row.integer("amount")),
+          History.of(row.optionalText("history")),
+          row.optionalText("type"));
     }
   }
 }

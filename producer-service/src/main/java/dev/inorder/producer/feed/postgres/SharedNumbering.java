@@ -33,9 +33,9 @@ public final class SharedNumbering implements Numbering {
 
   private static final String STATE =
       """
-      SELECT coalesce(first_number + length - 1, 0), coalesce(first_position + length - 1, 0), coalesce(open_spans, ''),
-        CAST(pg_current_snapshot() AS text),
-        greatest((SELECT max(position) FROM outbox_log), (SELECT max(position) FROM typed_archive))
+      SELECT coalesce(first_number + length - 1, 0) AS head, coalesce(first_position + length - 1, 0) AS top,
+        coalesce(open_spans, '') AS open_spans, CAST(pg_current_snapshot() AS text) AS snapshot,
+        greatest((SELECT max(position) FROM outbox_log), (SELECT max(position) FROM typed_archive)) AS last_position
       FROM (SELECT) AS always LEFT JOIN (SELECT * FROM feed_run ORDER BY first_number DESC LIMIT 1) AS last ON true\
       """;
 
@@ -136,10 +136,10 @@ public final class SharedNumbering implements Numbering {
   private record State(long head, OpenSpans open, Visibility seen, long lastPosition) {
     static State read(Row row) {
       return new State(
-          row.integer(1),
-          OpenSpans.parse(row.text(3), row.integer(2)),
-          Visibility.parse(row.text(4)),
-          row.integer(5));
+          row.integer("head"),
+          OpenSpans.parse(row.text("open_spans"), row.integer("top")),
+          Visibility.parse(row.text("snapshot")),
+          row.integer("last_position"));
     }
 
     boolean mayHaveNews() {

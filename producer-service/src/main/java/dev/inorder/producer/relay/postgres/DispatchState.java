@@ -35,7 +35,7 @@ record DispatchState(
   /** More columns may be put in front of {@code FROM}. */
   static final String SELECT =
       """
-      SELECT version, written_by IS DISTINCT FROM xmin, holds_typed, cursor, array_to_string(leases, ' '),
+      SELECT version, written_by IS DISTINCT FROM xmin AS is_restored, holds_typed, cursor, array_to_string(leases, ' ') AS leases,
         ordinary_due, failing_due, alone_due, asked_at, failure %s
       FROM dispatch_state ORDER BY version DESC LIMIT 1\
       """;
@@ -63,18 +63,18 @@ record DispatchState(
 
   static DispatchState read(Row row) {
     Map<Queue, Instant> due = new EnumMap<>(Queue.class);
-    row.time(6).ifPresent(at -> due.put(Queue.ORDINARY, at));
-    row.time(7).ifPresent(at -> due.put(Queue.FAILING, at));
-    row.time(8).ifPresent(at -> due.put(Queue.ALONE, at));
+    row.time("ordinary_due").ifPresent(at -> due.put(Queue.ORDINARY, at));
+    row.time("failing_due").ifPresent(at -> due.put(Queue.FAILING, at));
+    row.time("alone_due").ifPresent(at -> due.put(Queue.ALONE, at));
     return new DispatchState(
-        row.integer(1),
-        row.flag(2),
-        row.flag(3),
-        CommitCursor.parse(row.text(4)),
-        Stream.of(row.text(5).split(" ", -1)).filter(id -> !id.isEmpty()).toList(),
+        row.integer("version"),
+        row.flag("is_restored"),
+        row.flag("holds_typed"),
+        CommitCursor.parse(row.text("cursor")),
+        Stream.of(row.text("leases").split(" ", -1)).filter(id -> !id.isEmpty()).toList(),
         due,
-        row.time(9).orElseThrow(),
-        row.optionalText(10));
+        row.time("asked_at").orElseThrow(),
+        row.optionalText("failure"));
   }
 
   /** Writes this over an earlier state. Call after the last change to the turns. */

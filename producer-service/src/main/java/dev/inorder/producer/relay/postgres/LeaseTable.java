@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 final class LeaseTable extends Leases {
   private static final String LIST =
       """
-      SELECT claim, event.* FROM dispatch_lease, unnest(event_ids, flow_ids, seqs, deferred) AS event
+      SELECT claim, event.* FROM dispatch_lease, unnest(event_ids, flow_ids, seqs, deferred) AS event (event_id, flow_id, seq, is_deferred)
       WHERE claim = ANY (?1::text[])\
       """;
   private static final String PUT =
@@ -41,7 +41,7 @@ final class LeaseTable extends Leases {
   LeaseTable(Transaction tx, List<String> claims) {
     this.tx = tx;
     if (!claims.isEmpty()) {
-      tx.list(LIST, row -> Map.entry(row.text(1), leased(row)), new TextArray(claims)).stream()
+      tx.list(LIST, row -> Map.entry(row.text("claim"), leased(row)), new TextArray(claims)).stream()
           .collect(groupingBy(Map.Entry::getKey, mapping(Map.Entry::getValue, toList())))
           .forEach((claim, events) -> {
             var until = LeaseId.parse(claim).orElseThrow().until();
@@ -83,8 +83,8 @@ final class LeaseTable extends Leases {
   }
 
   private static Leased leased(Row row) {
-    var result = row.integer(5) == 1 ? DeliveryOutcome.DEFERRED : DeliveryOutcome.SENT;
-    return new Leased(new EventId(row.text(2)), new FlowId(row.text(3)), row.integer(4), result);
+    var result = row.integer("is_deferred") == 1 ? DeliveryOutcome.DEFERRED : DeliveryOutcome.SENT;
+    return new Leased(new EventId(row.text("event_id")), new FlowId(row.text("flow_id")), row.integer("seq"), result);
   }
 
   /** The id of a claim, which says itself when its lease is over. */

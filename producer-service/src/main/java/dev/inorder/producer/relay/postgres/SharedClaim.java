@@ -38,8 +38,8 @@ final class SharedClaim extends Batch {
   /** Without events it still returns one row, for the snapshot. */
   private static final String FORWARD =
       """
-      SELECT pg_current_snapshot()::text, found.* FROM (SELECT) AS always LEFT JOIN (
-        SELECT transaction::text, position, flow_id, seq FROM %s LIMIT (SELECT ?4)
+      SELECT pg_current_snapshot()::text AS snapshot, found.* FROM (SELECT) AS always LEFT JOIN (
+        SELECT transaction::text AS transaction, position, flow_id, seq FROM %s LIMIT (SELECT ?4)
       ) AS found ON true\
       """
           .formatted(
@@ -52,7 +52,7 @@ final class SharedClaim extends Batch {
    */
   private static final String HEADS =
       """
-      SELECT position, event_id, id, seq, body, traceparent, 0, committed_at, NULL FROM (
+      SELECT position, event_id, id AS flow_id, seq, body, traceparent, 0 AS accepted, committed_at, NULL AS accepted_at FROM (
         SELECT id, head.*, event.*,
           sum(octet_length(body)) OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes
         FROM unnest(?1::text[]) AS flow (id) LEFT JOIN LATERAL (
@@ -159,11 +159,11 @@ final class SharedClaim extends Batch {
         schedule.tx.list(
             FORWARD,
             row -> {
-              row.optionalText(4)
+              row.optionalText("flow_id")
                   .map(FlowId::new)
-                  .map(flow -> new Unread(row.integer(2), row.integer(3), flow, row.integer(5)))
+                  .map(flow -> new Unread(row.integer("transaction"), row.integer("position"), flow, row.integer("seq")))
                   .ifPresent(events::add);
-              return row.text(1);
+              return row.text("snapshot");
             },
             schedule.cursor().arguments(size, TextArray.of(skipped, FlowId::value)));
     return new Page(Visibility.parse(snapshots.getFirst()), events);
@@ -217,8 +217,8 @@ final class SharedClaim extends Batch {
             HEADS,
             row ->
                 Map.entry(
-                    new FlowId(row.text(3)),
-                    row.optionalText(2).map(ignored -> OutboxTable.entry(row))),
+                    new FlowId(row.text("flow_id")),
+                    row.optionalText("event_id").map(ignored -> OutboxTable.entry(row))),
             TextArray.of(flows, FlowId::value),
             schedule.holdsTyped(),
             room,

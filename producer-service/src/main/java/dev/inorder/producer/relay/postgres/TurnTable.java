@@ -197,13 +197,13 @@ final class TurnTable {
 
   private static Turn turn(Row row) {
     return new Turn(
-        new FlowId(row.text(1)),
-        row.time(2).orElseThrow(),
+        new FlowId(row.text("flow_id")),
+        row.time("ready_at").orElseThrow(),
         new RetryCounts(
-            Math.toIntExact(row.integer(3)),
-            Math.toIntExact(row.integer(4)),
-            Math.toIntExact(row.integer(5))),
-        row.integer(6),
-        row.integer(7));
+            Math.toIntExact(row.integer("attempts")),
+            Math.toIntExact(row.integer("failures")),
+            Math.toIntExact(row.integer("lost_relays"))),
+        row.integer("in_flight"),
+        row.integer("sent_through"));
   }
 }
