@@ -34,10 +34,10 @@ public record SqlInboxLedger(
     implements SqlLedger {
   private static final String STEPS =
       """
-      SELECT position, position, 0, flow_id, seq, at, coalesce(
+      SELECT position AS key, position, 0 AS number, flow_id, seq, at, coalesce(
         (SELECT octet_length(body) FROM inbox WHERE flow_id = effect.flow_id AND seq = effect.seq),
         (SELECT octet_length(body) FROM typed_archive WHERE flow_id = effect.flow_id AND seq = effect.seq),
-        (SELECT octet_length(body) FROM builtin_archived WHERE flow_id = effect.flow_id AND seq = effect.seq))
+        (SELECT octet_length(body) FROM builtin_archived WHERE flow_id = effect.flow_id AND seq = effect.seq)) AS bytes
       FROM effect WHERE %s LIMIT (SELECT ?2)\
       """;
 

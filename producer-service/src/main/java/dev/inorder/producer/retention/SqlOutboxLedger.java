@@ -36,7 +36,7 @@ public record SqlOutboxLedger(Database database, InstantSource clock, SqlOutboxH
   /** The first rows by some order among those that meet a condition. */
   private static final String STEPS =
       """
-      SELECT position, position, %%1$s, flow_id, seq, committed_at, bytes FROM (
+      SELECT position AS key, position, %%1$s AS number, flow_id, seq, committed_at AS at, bytes FROM (
         SELECT * FROM (
           SELECT position, flow_id, seq, committed_at, octet_length(body) AS bytes FROM outbox
           WHERE %1$s ORDER BY %2$s LIMIT (SELECT ?2)
@@ -61,25 +61,25 @@ public record SqlOutboxLedger(Database database, InstantSource clock, SqlOutboxH
           NUMBER);
 
   private static final String FIRST_BUILT_IN =
-      "SELECT 0, position, 0, flow_id, seq, committed_at, 0 FROM builtin_archived WHERE flow_id = ? ORDER BY seq";
+      "SELECT 0 AS key, position, 0 AS number, flow_id, seq, committed_at AS at, 0 AS bytes FROM builtin_archived WHERE flow_id = ? ORDER BY seq";
 
   /** SQLite's packed flows have no index by position, but are archived roughly in that order. */
   private static final Sql BUILT_IN_AFTER =
       new Sql(
           """
-          SELECT packed.id, value ->> 0, 0, flow_id, value ->> 4, value ->> 1, octet_length(value)
+          SELECT packed.id AS key, value ->> 0 AS position, 0 AS number, flow_id, value ->> 4 AS seq, value ->> 1 AS at, octet_length(value) AS bytes
           FROM (SELECT rowid AS id, * FROM archive WHERE rowid > ?1 ORDER BY rowid LIMIT ?2 / 3) AS packed, json_each(steps)
           ORDER BY packed.id, value ->> 4\
           """,
           """
-          SELECT position, position, 0, flow_id, seq, committed_at, octet_length(body) FROM archive
+          SELECT position AS key, position, 0 AS number, flow_id, seq, committed_at AS at, octet_length(body) AS bytes FROM archive
           WHERE position > ?1 ORDER BY position LIMIT (SELECT ?2)\
           """);
 
   private static final int SEQ_IN_PACKED_STEP = 4;
 
   private static final String NEWEST =
-      "SELECT position, position, 0, flow_id, seq, 0, 0 FROM outbox ORDER BY position DESC LIMIT 1";
+      "SELECT position AS key, position, 0 AS number, flow_id, seq, 0 AS at, 0 AS bytes FROM outbox ORDER BY position DESC LIMIT 1";
 
   /** What refers to an event comes first. */
   private static final List<Sql> DELETE =

@@ -75,18 +75,15 @@ public final class SqlCuts {
     }
   }
 
-  /**
-   * Reads a key, a position, a number, a flow, a seq, a time and a size. An event without a time is
-   * old.
-   */
+  /** An event without a time is old. */
   public static StoredStep step(Row row) {
     return new StoredStep(
-        row.integer(1),
-        row.integer(2),
-        row.integer(3),
-        new FlowId(row.text(4)),
-        row.integer(5),
-        Instant.ofEpochMilli(row.integer(6)),
-        row.integer(7));
+        row.integer("key"),
+        row.integer("position"),
+        row.integer("number"),
+        new FlowId(row.text("flow_id")),
+        row.integer("seq"),
+        Instant.ofEpochMilli(row.integer("at")),
+        row.integer("bytes"));
   }
 }
