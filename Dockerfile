@@ -1,7 +1,7 @@
 # One image for each program: docker build --target producer-service (or consumer-service, relay-worker or node) .
 
 # The JDK of this image builds the programs, and is what their Java is linked from.
-FROM maven:3.9-eclipse-temurin-25 AS jdk
+FROM maven:3.10-eclipse-temurin-25 AS jdk
 
 
 # Java without its desktop, its tools and its compiler: a third of the size. The rest is there for what

@@ -37,7 +37,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <!-- A module that is a program says true, and names its main class. -->
     <program>false</program>
     <program.main />
@@ -636,8 +636,8 @@
                 <configuration>
                   <rules>
                     <requireJavaVersion>
-                      <version>[21,)</version>
-                      <message>PIT finds no tests unless Maven itself runs in a JDK 21 or newer: set JAVA_HOME to one</message>
+                      <version>[25,)</version>
+                      <message>PIT finds no tests unless Maven itself runs in a JDK 25 or newer: set JAVA_HOME to one</message>
                     </requireJavaVersion>
                   </rules>
                 </configuration>
@@ -702,7 +702,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Signs the libraries and uploads them to Maven Central. Needs Maven 3.9.2 and -Dquick. -->
+      <!-- Signs the libraries and uploads them to Maven Central. Needs -Dquick. -->
       <id>release</id>
       <build>
         <plugins>
@@ -730,7 +730,7 @@
                 </goals>
                 <configuration>
                   <!-- event-contract has an empty maven.compiler.release, which Javadoc rejects. -->
-                  <release>21</release>
+                  <release>25</release>
                   <doclint>none</doclint>
                   <quiet>true</quiet>
                   <detectOfflineLinks>false</detectOfflineLinks>
@@ -943,7 +943,7 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>3.8</version>
+                  <version>3.10</version>
                 </requireMavenVersion>
                 <requirePluginVersions />
                 <banDuplicatePomDependencyVersions />
@@ -961,12 +961,12 @@
         <executions>
           <execution>
             <!-- Maven prints this id where no such JDK is found, so it says what to do. -->
-            <id>install a JDK 21 or newer, for example Temurin 25, or set JAVA_HOME to one</id>
+            <id>install a JDK 25 or newer, for example Temurin, or set JAVA_HOME to one</id>
             <goals>
               <goal>select-jdk-toolchain</goal>
             </goals>
             <configuration>
-              <version>[21,)</version>
+              <version>[25,)</version>
               <!-- Also where Maven runs in such a JDK: the java on the PATH may be older all the same. -->
               <useJdk>Never</useJdk>
             </configuration>

@@ -50,7 +50,7 @@ show_progress() {
 
 build() { # MODULE, besides the services and the launcher
   ! is_built "$1" || return 0
-  command -v mvn >/dev/null || fail "building requires Maven 3.8 or newer; install it and try again"
+  command -v mvn >/dev/null || fail "building requires Maven 3.10 or newer; install it and try again"
   echo "Building Inorder (the first build also downloads libraries) ..." >&2
   local jar log=${lock%/*}/build.log
   # Maven overwrites jars in place. Give it copies, so that running services keep their files.

@@ -17,7 +17,7 @@
     <maven.compiler.release />
     <maven.compiler.source>17</maven.compiler.source>
     <maven.compiler.target>17</maven.compiler.target>
-    <maven.compiler.testRelease>21</maven.compiler.testRelease>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
   </properties>
 
   <dependencies>

@@ -1,5 +1,5 @@
 # Builds both Spring applications, with the repository's root as the context. See compose.yaml.
-FROM maven:3.9-eclipse-temurin-25 AS build
+FROM maven:3.10-eclipse-temurin-25 AS build
 WORKDIR /source
 COPY . .
 RUN --mount=type=cache,target=/root/.m2 \

@@ -21,8 +21,7 @@
 
   <properties>
     <inorder.version>0.5.0-SNAPSHOT</inorder.version>
-    <!-- Only running the embedded node needs Java 21. -->
-    <java.version>17</java.version>
+    <java.version>25</java.version>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
   </properties>
 

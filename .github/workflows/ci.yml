@@ -37,7 +37,7 @@ jobs:
           /usr/share/postgresql-common/pgdg/apt.postgresql.org.sh -y
           apt-get install -y --no-install-recommends "postgresql-$POSTGRES" pgbouncer nginx-light \
             chromium chromium-driver python3 python3-psycopg prometheus strace procps \
-            openjdk-17-jre-headless maven make nodejs npm
+            openjdk-17-jre-headless libatomic1 make
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
         with:
@@ -45,7 +45,11 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.postgres == 13 && 21 || 25 }}
+          java-version: 25
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
+      - run: .github/install-maven
       - run: mvn verify
       - run: make analyse
         if: matrix.postgres == 15
@@ -116,7 +120,7 @@ jobs:
           /usr/share/postgresql-common/pgdg/apt.postgresql.org.sh -y
           apt-get install -y --no-install-recommends postgresql-13 postgresql-15 postgresql-18 pgbouncer \
             nginx-light chromium chromium-driver python3 python3-psycopg python3-venv prometheus strace procps \
-            e2fsprogs openjdk-17-jre-headless maven make
+            e2fsprogs openjdk-17-jre-headless libatomic1 make
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
           echo "POSTGRES_BIN=/usr/lib/postgresql/$POSTGRES/bin" >>"$GITHUB_ENV"
       - uses: actions/checkout@v7
@@ -126,17 +130,16 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: |
-            21
-            25
+          java-version: 25
+      - run: .github/install-maven
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
-      - name: Prepare Python and Java 21
+          node-version: 26
+      - name: Prepare Python
         run: |
           python3 -m venv "$RUNNER_TEMP/python"
           "$RUNNER_TEMP/python/bin/pip" install -r libraries/python/tests/requirements.txt -r build/site/requirements.txt
-          printf '%s\n' {INORDER,SITE}"_PYTHON=$RUNNER_TEMP/python/bin/python" "JDK_21=$JAVA_HOME_21_X64" >>"$GITHUB_ENV"
+          printf '%s\n' {INORDER,SITE}"_PYTHON=$RUNNER_TEMP/python/bin/python" >>"$GITHUB_ENV"
       - run: build/shard "$SHARD"
       - name: Keep the tests' output
         if: failure()
@@ -147,15 +150,13 @@ jobs:
           retention-days: 7
 
   packages:
-    name: Python ${{ matrix.python }} and Node.js ${{ matrix.node }}
-    runs-on: ubuntu-24.04 # It has Maven and PostgreSQL.
+    name: Python ${{ matrix.python }} and Node.js
+    runs-on: ubuntu-24.04 # It has PostgreSQL.
     timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - { python: "3.10", node: 20 }
-          - { python: "3.14", node: 24 }
+        python: ["3.10", "3.14"]
     env:
       CI: "true"
     steps:
@@ -171,7 +172,8 @@ jobs:
           python-version: ${{ matrix.python }}
       - uses: actions/setup-node@v6
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
+      - run: .github/install-maven
       - run: pip install -r libraries/python/tests/requirements.txt
       - run: make packages
       - run: mvn -B verify -Pproof -pl testing/system-tests -am -Dtest=None -Dit.test='PackagesIT,Python*IT,TypeScript*IT,TestKitsIT'
@@ -183,6 +185,9 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - name: Install the linters that the runner lacks
         run: |
           python3 -m venv "$RUNNER_TEMP/linters"

@@ -28,6 +28,7 @@ jobs:
           server-id: central
           server-username: CENTRAL_USERNAME
           server-password: CENTRAL_PASSWORD
+      - run: .github/install-maven
       - run: build/prepare-release "$GITHUB_REF_NAME" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       - name: Sign the libraries and upload them to Maven Central
         env:
@@ -69,7 +70,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: build/prepare-release "$GITHUB_REF_NAME" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       - run: npm ci --no-audit --no-fund && npm publish
         working-directory: libraries/typescript
@@ -115,6 +116,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - run: .github/install-maven
       - run: build/prepare-release "$GITHUB_REF_NAME" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       # Without the repository, the changed POMs do not mark the commit as dirty.
       - run: rm -rf .git && REVISION=$GITHUB_SHA make dist

@@ -1,5 +1,5 @@
 # The context is the repository's root, because the service links to the TypeScript package.
-FROM node:24-slim
+FROM node:26-slim
 COPY . /source
 WORKDIR /source/examples/payment-service
 RUN for project in ../../libraries/typescript .; do \

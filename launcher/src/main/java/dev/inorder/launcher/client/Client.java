@@ -128,7 +128,7 @@ public final class Client {
     int status = connection.getResponseCode();
     try (var in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
       var body = in == null ? new byte[0] : in.readAllBytes();
-      // Java 21 returns a truncated body as if it were whole.
+      // HttpURLConnection can return a truncated body as if it were whole.
       if (in != null && body.length < connection.getContentLengthLong()) {
         throw new EOFException("the connection closed before the end of the body");
       }

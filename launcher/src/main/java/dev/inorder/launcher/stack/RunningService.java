@@ -192,7 +192,7 @@ public final class RunningService implements Stack.Member, AutoCloseable {
         ? List.of(
             "-XX:SharedArchiveFile=" + archive,
             "-XX:+VerifySharedSpaces",
-            Runtime.version().feature() < 25 ? "-Xlog:cds*=off" : "-Xlog:cds*=off,aot*=off")
+            "-Xlog:cds*=off,aot*=off")
         : List.of();
   }
 }

@@ -9,7 +9,7 @@ import java.lang.reflect.InvocationTargetException;
  * the application, so that their versions of Jetty, Jackson and Logback never meet.
  */
 public final class IsolatedNode {
-  private static final int JAVA_VERSION = 21;
+  private static final int JAVA_VERSION = 25;
 
   private static boolean isLoaded;
 

@@ -60,7 +60,7 @@ class Java17IT {
   @Test
   void embeddedNodeStopsTheStartAndPointsToTheSeparateOne(@TempDir Path folder) throws Exception {
     assertThat(run(folder, "true", 1))
-        .contains("needs Java 21, but this is Java 17", "`inorder node`");
+        .contains("needs Java 25, but this is Java 17", "`inorder node`");
   }
 
   private static String run(Path folder, String isEmbedded, int exitCode) throws Exception {

@@ -116,7 +116,7 @@ final class LoginBroker implements AutoCloseable {
         classes,
         "-cp",
         client,
-        "--release=21",
+        "--release=25",
         source("Module", MODULE),
         source("Handler", HANDLER),
         source("Vault", VAULT));
