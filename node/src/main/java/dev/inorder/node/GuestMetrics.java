@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNullElse;
 import static java.util.stream.Collectors.toMap;
 
 import dev.inorder.kit.operations.KitTelemetry;
-import dev.inorder.kit.service.Mutex;
 import dev.inorder.nodeapi.NodeMetric;
 import dev.inorder.nodeapi.NodeMetric.Registration;
 import io.micrometer.core.instrument.Counter;
@@ -28,7 +27,7 @@ final class GuestMetrics implements AutoCloseable {
 
   private final Map<String, KitTelemetry> components;
   private final Map<Key, Registration> published = new ConcurrentHashMap<>();
-  private final Mutex reading = new Mutex();
+  private final Object reading = new Object();
   private Map<Key, Double> values = Map.of();
   private long readAt;
   private volatile boolean isClosed;
@@ -84,7 +83,7 @@ final class GuestMetrics implements AutoCloseable {
    * the database, and the scrape of the application's own metrics would fail.
    */
   private double gauge(Key wanted) {
-    try (var held = reading.hold()) {
+    synchronized (reading) {
       if (!values.containsKey(wanted) || System.nanoTime() - readAt > FRESH.toNanos()) {
         Map<Key, CompletableFuture<Double>> running = new HashMap<>();
         for (var key : published.keySet()) {

@@ -3,7 +3,6 @@ package dev.inorder.consumer.registry;
 import dev.inorder.consumer.registry.SourceRegistry.Pipeline;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.service.Loop;
-import dev.inorder.kit.service.Mutex;
 import dev.inorder.types.Registration;
 import java.time.Duration;
 import java.util.Collection;
@@ -27,7 +26,7 @@ final class AdditionalSources<P extends Pipeline> implements AutoCloseable {
   private static final Duration RETRY = Duration.ofSeconds(1);
 
   private final P first;
-  private final Mutex lock = new Mutex();
+  private final Object lock = new Object();
   private final Function<String, P> opener;
   private final SourceFaults faults;
   private final Map<String, P> pipelines = new ConcurrentSkipListMap<>();
@@ -71,7 +70,7 @@ final class AdditionalSources<P extends Pipeline> implements AutoCloseable {
 
   /** Opens those that there are by now: another process may have added one to a shared database. */
   void discover() {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       var known = new HashSet<>(configured);
       first.database().others().stream().filter(name -> !isNamed(name)).forEach(known::add);
       var names = new NamedSourceTable(first.database()).list();
@@ -97,7 +96,7 @@ final class AdditionalSources<P extends Pipeline> implements AutoCloseable {
   }
 
   void configure(String source) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       configured.add(source);
       if (!pipelines.containsKey(source)) {
         discover();
@@ -107,7 +106,7 @@ final class AdditionalSources<P extends Pipeline> implements AutoCloseable {
 
   /** Creates the source's database if it has none. */
   P open(String source) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       openings.incrementAndGet();
       try {
         return complete(source);
@@ -152,7 +151,7 @@ final class AdditionalSources<P extends Pipeline> implements AutoCloseable {
    * Changes the flow types of the usable pipelines. The others catch up when they have recovered.
    */
   <T> T changeTypes(Function<Collection<P>, T> change) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       discover();
       var usable = new ConcurrentSkipListMap<>(pipelines);
       usable.keySet().removeIf(AdditionalSources::isNamed);

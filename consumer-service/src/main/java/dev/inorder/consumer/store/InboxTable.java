@@ -220,7 +220,8 @@ public final class InboxTable {
         new FlowId(row.text("flow_id")),
         row.integer("seq"),
         row.text("body"),
-        new EventContext(row.optionalText("traceparent").flatMap(TraceParent::parse), row.time("committed_at")),
+        new EventContext(
+            row.optionalText("traceparent").flatMap(TraceParent::parse), row.time("committed_at")),
         Word.parse(InboxState.class, row.text("state")).orElseThrow(),
         row.optionalText("reason").map(StallTable::reason),
         row.time("received_at"),

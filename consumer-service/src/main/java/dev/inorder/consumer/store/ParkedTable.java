@@ -48,7 +48,8 @@ public final class ParkedTable {
   private ParkedTable() {}
 
   public static Map<FlowId, ParkedFlow> findAll(Snapshot view, Collection<FlowId> flows) {
-    return view.map(FIND_ALL, row -> new FlowId(row.text("flow_id")), ParkedTable::parked, ids(flows));
+    return view.map(
+        FIND_ALL, row -> new FlowId(row.text("flow_id")), ParkedTable::parked, ids(flows));
   }
 
   public static List<ParkedFlow> list(Snapshot view, Optional<FlowId> after, int limit) {

@@ -2,7 +2,6 @@ package dev.inorder.producer.continuity;
 
 import dev.inorder.event.Mark;
 import dev.inorder.event.Signature;
-import dev.inorder.kit.service.Mutex;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +13,7 @@ import java.util.function.Consumer;
  */
 public final class RestoreDetector {
   private final EpochStore epochs;
-  private final Mutex lock = new Mutex();
+  private final Object lock = new Object();
   private final InstantSource clock;
   private final Consumer<Epoch> listener;
   private volatile Epoch epoch;
@@ -68,7 +67,7 @@ public final class RestoreDetector {
 
   /** Rereads the epoch, which another replica may have changed. */
   public void refresh() {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       update(epochs.latest());
     }
   }
@@ -109,7 +108,7 @@ public final class RestoreDetector {
 
   /** Records a restore if the outbox lacks the event of the consumer's high-water mark. */
   public void compare(Optional<Mark> latest) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       latestEpoch = latest.map(Mark::epoch).orElse(latestEpoch);
       if (epoch.awaitsConfirmation()) {
         latest
@@ -134,7 +133,7 @@ public final class RestoreDetector {
 
   /** Records a restore, because the feed lacks the events of a cursor that it has issued. */
   void lost(FeedCursor cursor, String reader) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       refresh();
       latestEpoch = Math.max(latestEpoch, cursor.epoch());
       if (cursor.epoch() >= epoch.number() && (!isRestored() || epoch.awaitsConfirmation())) {
@@ -150,7 +149,7 @@ public final class RestoreDetector {
    * @return empty if the producer was not restored
    */
   public Optional<Epoch> resume(Signature by) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       if (!isRestored()) {
         return Optional.empty();
       }

@@ -137,7 +137,8 @@ public final class SqlTimeouts implements Timeouts {
   /** A flow, and the trace context of its last event. */
   private record Due(Flow flow, Optional<TraceParent> trace) {
     static Due read(Row row) {
-      return new Due(FlowTable.flow(row), row.optionalText("traceparent").flatMap(TraceParent::parse));
+      return new Due(
+          FlowTable.flow(row), row.optionalText("traceparent").flatMap(TraceParent::parse));
     }
   }
 

@@ -2,7 +2,6 @@ package dev.inorder.producer.watch;
 
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Ledger;
-import dev.inorder.kit.service.Mutex;
 import dev.inorder.kit.service.Signal;
 import dev.inorder.producer.model.Flow;
 import dev.inorder.producer.model.FlowReport;
@@ -148,7 +147,7 @@ public final class FlowWatches implements AutoCloseable {
   /** A watched flow, as it was last read. */
   private final class Watched {
     private final FlowId flow;
-    private final Mutex lock = new Mutex();
+    private final Object lock = new Object();
     private final Signal changes = new Signal();
 
     private int watchers;
@@ -161,7 +160,7 @@ public final class FlowWatches implements AutoCloseable {
     }
 
     FlowReport read(long change) {
-      try (var held = lock.hold()) {
+      synchronized (lock) {
         if (readAt < change) {
           report = find(flow);
           readAt = change;

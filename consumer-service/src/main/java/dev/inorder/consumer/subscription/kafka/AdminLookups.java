@@ -8,7 +8,6 @@ import static java.util.stream.Collectors.toSet;
 import dev.inorder.consumer.subscription.topic.KafkaCluster;
 import dev.inorder.consumer.subscription.topic.TopicIdentity;
 import dev.inorder.kafka.Brokers;
-import dev.inorder.kit.service.Mutex;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -164,7 +163,7 @@ final class AdminLookups implements KafkaCluster {
 
   /** The requests about one topic. Callers that wait at the same time share the next one. */
   private final class Lookup {
-    private final Mutex lock = new Mutex();
+    private final Object lock = new Object();
     private final String topic;
     private volatile Optional<TopicIdentity> lastSeen = Optional.empty();
     private volatile @Nullable Request last;
@@ -197,7 +196,7 @@ final class AdminLookups implements KafkaCluster {
     /** Makes a request, unless another thread has already replaced the known one. */
     private Request start(@Nullable Request known) {
       Request own;
-      try (var held = lock.hold()) {
+      synchronized (lock) {
         if (!Objects.equals(last, known)) {
           return requireNonNull(last);
         }

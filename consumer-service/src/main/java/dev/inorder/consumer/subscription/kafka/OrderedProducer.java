@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * failed record that may have successors. Its I/O thread then sends nothing more (decision 0053).
  */
 final class OrderedProducer {
-  /** Opening and closing can wait for the network in ways that pin a virtual thread on Java 21. */
+  /** Opening and closing can block in native name lookups, which would pin a virtual thread. */
   static final Executor BACKGROUND = work -> Thread.ofPlatform().name("kafka").daemon().start(work);
 
   private final CompletableFuture<Producer<String, String>> producer;

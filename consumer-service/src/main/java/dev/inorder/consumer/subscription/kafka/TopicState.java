@@ -1,6 +1,5 @@
 package dev.inorder.consumer.subscription.kafka;
 
-import dev.inorder.kit.service.Mutex;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -9,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What one producer has learned about a topic. */
 final class TopicState {
-  private final Mutex lock = new Mutex();
+  private final Object lock = new Object();
   private final AtomicInteger largestConfirmed = new AtomicInteger();
   private volatile @Nullable RuntimeException failure;
   private volatile boolean isRetrying;
@@ -20,7 +19,7 @@ final class TopicState {
    * others get the last failure at once, so that a missing topic does not hold up the other topics.
    */
   void refresh(Supplier<List<PartitionInfo>> lookup) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       var last = failure;
       if (last == null) {
         run(lookup);

@@ -40,7 +40,10 @@ final class MissTable {
   private static final String COUNT_OF_FLOW =
       "SELECT " + EVENTS + " FROM subscription_miss WHERE subscription = ? AND flow_id = ?";
   private static final String BY_CAUSE =
-      "SELECT cause, min(at) AS first_at, max(at) AS last_at, " + EVENTS + COUNTED + " GROUP BY cause ORDER BY 2, 1";
+      "SELECT cause, min(at) AS first_at, max(at) AS last_at, "
+          + EVENTS
+          + COUNTED
+          + " GROUP BY cause ORDER BY 2, 1";
   private static final String OF_CAUSE =
       "SELECT flow_id, first_seq, last_seq FROM subscription_miss WHERE subscription = ? AND cause = ? ORDER BY flow_id, last_seq LIMIT (SELECT ?)";
 

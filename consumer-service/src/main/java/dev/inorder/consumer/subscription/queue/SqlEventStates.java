@@ -81,7 +81,10 @@ final class SqlEventStates {
             row -> row.integer("seq"),
             row ->
                 new Effect(
-                    row.text("kind"), row.integer("position"), row.optionalText("voided_to").isPresent(), row.flag("is_handed_on")),
+                    row.text("kind"),
+                    row.integer("position"),
+                    row.optionalText("voided_to").isPresent(),
+                    row.flag("is_handed_on")),
             flow.value(),
             first);
     List<EventStates> ranges = new ArrayList<>();

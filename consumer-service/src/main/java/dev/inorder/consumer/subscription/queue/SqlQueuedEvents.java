@@ -111,7 +111,9 @@ public final class SqlQueuedEvents {
           new FlowId(row.text("flow_id")),
           row.integer("seq"),
           (int) row.integer("attempts"),
-          row.optionalText("body").map(body -> EventBody.of(body, row.optionalText("traceparent"), row.time("committed_at"))),
+          row.optionalText("body")
+              .map(body ->
+                  EventBody.of(body, row.optionalText("traceparent"), row.time("committed_at"))),
           row.optionalText("moved_to"),
           row.integer("handled"),
           row.optionalText("source_name"),

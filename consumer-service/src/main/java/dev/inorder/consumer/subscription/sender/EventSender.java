@@ -1,5 +1,7 @@
 package dev.inorder.consumer.subscription.sender;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Definition.Webhook;
 import dev.inorder.consumer.subscription.definition.Miss;
@@ -15,7 +17,6 @@ import dev.inorder.consumer.subscription.queue.SubscriptionRunner;
 import dev.inorder.consumer.subscription.sender.Response.Result;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.service.Elapsed;
-import dev.inorder.kit.service.Mutex;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ final class EventSender implements Sender {
   private static final Duration GRACE = Duration.ofSeconds(2);
 
   private final SubscriptionRunner runner;
-  private final Mutex lock = new Mutex();
+  private final Object lock = new Object();
   private final Senders senders;
   private final RandomGenerator random = new Random();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -86,7 +87,7 @@ final class EventSender implements Sender {
     for (var selection : selections()) {
       order.forEach(queue -> read(queue, selection, queues.size()));
     }
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       boolean isBusy =
           window.size() > 0 || breaker.isOpen() || senders.clock().instant().isBefore(lastRetryAt);
       return isBusy ? BUSY_POLL : IDLE_POLL;
@@ -95,7 +96,7 @@ final class EventSender implements Sender {
 
   /** A healthy sender is woken often, and need not look for retries each time. */
   private List<Selection> selections() {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       long now = System.nanoTime();
       if (!expectsRetries && !breaker.isOpen() && now - retriesReadAt < BUSY_POLL.toNanos()) {
         return List.of(breaker.nextTrial());
@@ -114,7 +115,7 @@ final class EventSender implements Sender {
   }
 
   private Optional<QueueStore.Wanted> wanted(QueueStore queue, Selection selection, int sources) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       int runLength = selection == Selection.RETRIES ? 1 : client.limits().runLength();
       return runner.maySend() && gone.isEmpty()
           ? window.wanted(queue, selection, capacity(queue, selection, sources), runLength)
@@ -150,7 +151,7 @@ final class EventSender implements Sender {
       Optional<SourceId> source,
       Selection selection,
       List<List<QueuedEvent>> runs) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       if (breaker.isOpen()) {
         // It may have opened during the read.
         if (runs.size() > 1 || !mayProbe(selection)) {
@@ -204,7 +205,7 @@ final class EventSender implements Sender {
 
   /** Waits for the rate limit. The run stays in the window meanwhile, so a pause drops it. */
   private Optional<Started> poll() {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       while (!isPacing && workers <= client.limits().concurrency() && hasWork()) {
         var wait = limit.tryStart(System.nanoTime());
         if (wait.isZero()) {
@@ -227,10 +228,11 @@ final class EventSender implements Sender {
   }
 
   /** Releases the lock while it waits. */
+  @SuppressWarnings("WaitNotInLoop")
   private void pace(Duration wait) {
     isPacing = true;
     try {
-      lock.releaseFor(wait);
+      NANOSECONDS.timedWait(lock, wait.toNanos());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
@@ -239,7 +241,7 @@ final class EventSender implements Sender {
   }
 
   private List<Attempt> finish(Started started, List<Response> responses) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       var run = started.run;
       boolean isCurrent = started.generation == generation;
       // Of a replaced endpoint's responses, only a success counts, and only for its events.
@@ -286,28 +288,28 @@ final class EventSender implements Sender {
 
   @Override
   public List<Attempt> finished(QueueStore queue) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       return window.finished(queue);
     }
   }
 
   @Override
   public void recorded(QueueStore queue, List<Attempt> attempts) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       window.recorded(queue, attempts);
     }
   }
 
   @Override
   public int inFlight() {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       return window.size();
     }
   }
 
   @Override
   public void reset() {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       window.dropWaiting();
       breaker.probeNow();
       client.reset();
@@ -338,7 +340,7 @@ final class EventSender implements Sender {
 
   @Override
   public Optional<String> takeGone() {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       var reason = gone;
       gone = Optional.empty();
       return reason;
@@ -352,14 +354,14 @@ final class EventSender implements Sender {
 
   @Override
   public Optional<Condition> outage() {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       return breaker.outage();
     }
   }
 
   @Override
   public void setOutage(Optional<Condition> outage) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       breaker = new CircuitBreaker(outage, random);
     }
   }
@@ -378,7 +380,7 @@ final class EventSender implements Sender {
 
   @Override
   public void close() {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       threads.shutdown();
     }
     try {

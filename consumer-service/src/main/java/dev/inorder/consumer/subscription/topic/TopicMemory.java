@@ -1,6 +1,5 @@
 package dev.inorder.consumer.subscription.topic;
 
-import dev.inorder.kit.service.Mutex;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -9,7 +8,7 @@ import java.util.function.Supplier;
 
 /** The topics that one subscription remembers, cached for its sender. */
 public final class TopicMemory {
-  private final Mutex lock = new Mutex();
+  private final Object lock = new Object();
   private final AtomicBoolean isOutdated = new AtomicBoolean(true);
   private final long subscription;
   private final Supplier<List<KnownTopic>> read;
@@ -32,7 +31,7 @@ public final class TopicMemory {
    * held if the subscription's other topics are in another cluster.
    */
   public Optional<TopicStatus> hold(String topic, TopicIdentity found) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       return find(topic)
           .or(() ->
               topics.stream()
@@ -45,7 +44,7 @@ public final class TopicMemory {
 
   /** The topic as it is remembered. If it is not yet, the given identity is committed first. */
   public KnownTopic remember(String topic, TopicIdentity found) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       if (find(topic).isEmpty()) {
         reload();
         write.accept(new KnownTopic(subscription, topic, found, found.partitions()));

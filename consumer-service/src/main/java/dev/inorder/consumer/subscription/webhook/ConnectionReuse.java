@@ -1,6 +1,5 @@
 package dev.inorder.consumer.subscription.webhook;
 
-import dev.inorder.kit.service.Mutex;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -45,7 +44,7 @@ final class ConnectionReuse {
   /** A connection is closed when it has this many successes to remember. */
   private static final int SUSPECTS = 1_000;
 
-  private final Mutex lock = new Mutex();
+  private final Object lock = new Object();
   private final Map<Connection, Wire> idle = new HashMap<>();
 
   /** OkHttp may read from any idle connection for these calls, to test its health. */
@@ -66,7 +65,7 @@ final class ConnectionReuse {
 
   /** Must precede a call, which {@link #ended} must follow. */
   void acquiring(OkHttpClient caller, Call call) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       if (caller.equals(client)) {
         acquiring.add(call);
       }
@@ -74,7 +73,7 @@ final class ConnectionReuse {
   }
 
   void ended(Call call) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       acquiring.remove(call);
     }
   }
@@ -92,7 +91,7 @@ final class ConnectionReuse {
    * Looks for stray bytes on the idle connections, since no further request may come to find them.
    */
   void sweep(Duration idleFor) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       idle.keySet().removeIf(connection -> connection.socket().isClosed());
       if (acquiring.isEmpty()) {
         idle.values().stream()
@@ -108,7 +107,7 @@ final class ConnectionReuse {
     var connection = (RealConnection) Objects.requireNonNull(chain.connection());
     // OkHttp has no public way to the bytes that it has read ahead.
     var codec = connection.newCodec$okhttp(client, (RealInterceptorChain) chain);
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       acquiring.remove(chain.call());
       return Objects.requireNonNullElseGet(
           idle.remove(connection),
@@ -182,7 +181,7 @@ final class ConnectionReuse {
       // A connection's first response cannot belong to another request.
       lastSuccess = success.filter(ignored -> isReused());
       lastUse = Optional.of(System.nanoTime());
-      try (var held = lock.hold()) {
+      synchronized (lock) {
         idle.put(connection, this);
       }
     }

@@ -1,7 +1,6 @@
 package dev.inorder.kit.operations;
 
 import dev.inorder.kit.service.Elapsed;
-import dev.inorder.kit.service.Mutex;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -30,7 +29,7 @@ public final class Gauges<T> {
 
   private static final long OLD_NANOS = 60_000_000_000L;
 
-  private final Mutex lock = new Mutex();
+  private final Object lock = new Object();
   private final MeterRegistry registry;
   private final Supplier<T> source;
   private final CompletableFuture<T> nothing =
@@ -78,7 +77,7 @@ public final class Gauges<T> {
 
   /** A failure is kept as long as a success is, and a reading that hangs has no second one. */
   private CompletableFuture<T> read() {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       long age = System.nanoTime() - readAt;
       if (!running.isDone()) {
         return age < OLD_NANOS ? reading : nothing;

@@ -7,11 +7,11 @@ import java.util.function.Supplier;
 
 /**
  * Computes a value once for each key, with a function that may block. {@code computeIfAbsent} would
- * call it while holding a monitor; see {@link Mutex}.
+ * hold up other keys meanwhile.
  */
 public final class Memo<K, V> implements Function<K, V> {
   private final Map<K, V> values = new ConcurrentHashMap<>();
-  private final Map<K, Mutex> locks = new ConcurrentHashMap<>();
+  private final Map<K, Object> locks = new ConcurrentHashMap<>();
   private final Function<K, V> compute;
 
   public Memo(Function<K, V> compute) {
@@ -31,7 +31,7 @@ public final class Memo<K, V> implements Function<K, V> {
   }
 
   private V computeOnce(K key) {
-    try (var held = locks.computeIfAbsent(key, ignored -> new Mutex()).hold()) {
+    synchronized (locks.computeIfAbsent(key, ignored -> new Object())) {
       var value = values.get(key);
       if (value == null) {
         value = compute.apply(key);

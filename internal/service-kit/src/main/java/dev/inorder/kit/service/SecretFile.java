@@ -21,7 +21,7 @@ final class SecretFile<T> implements Supplier<T> {
   private static final Logger LOG = LoggerFactory.getLogger("inorder");
 
   private final Path file;
-  private final Mutex lock = new Mutex();
+  private final Object lock = new Object();
   private final SecretFormat<T> format;
   private final LongSupplier nanoTime;
   private final AtomicLong lookedAt;
@@ -55,7 +55,7 @@ final class SecretFile<T> implements Supplier<T> {
   }
 
   private void lookAgain() {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       var found = read(file);
       if (found.equals(text)) {
         return;

@@ -3,7 +3,6 @@ package dev.inorder.storage.postgres;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.inorder.kit.database.StorageUnavailable;
-import dev.inorder.kit.service.Mutex;
 import dev.inorder.storage.SqlFailure;
 import dev.inorder.storage.postgres.Identity.Stamp;
 import java.sql.Connection;
@@ -37,7 +36,7 @@ final class Pool {
   private static final int SMALLEST_WITH_HELD = 6;
 
   private final Connector connector;
-  private final Mutex lock = new Mutex();
+  private final Object lock = new Object();
   private final int size;
   private final Admission admission;
   private final MonitorConnection monitorConnection = new MonitorConnection();
@@ -77,7 +76,7 @@ final class Pool {
 
   /** Nothing if the last schema has left, which closes the pool. */
   Optional<Share> join() {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       if (connections.isClosed()) {
         return Optional.empty();
       }
@@ -244,7 +243,7 @@ final class Pool {
 
   /** If the server is new, drops every connection and the backoff for opening new ones. */
   private boolean moveTo(Stamp found) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       var old = connections;
       if (old.isClosed() || found.isSameServer(server)) {
         return false;
@@ -259,7 +258,7 @@ final class Pool {
   }
 
   private void leave(Share share) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       if (shares.remove(share) && shares.isEmpty()) {
         monitorConnection.close();
         connections.close();
@@ -327,7 +326,7 @@ final class Pool {
     private final BlockingQueue<Optional<Connection>> idle =
         new ArrayBlockingQueue<>(1, true, List.of(Optional.empty()));
 
-    private final Mutex lock = new Mutex();
+    private final Object lock = new Object();
 
     private boolean isClosed;
 
@@ -338,7 +337,7 @@ final class Pool {
     }
 
     void giveBack(Optional<Connection> connection) {
-      try (var held = lock.hold()) {
+      synchronized (lock) {
         if (isClosed || !idle.offer(connection)) {
           connection.ifPresent(MonitorConnection::disconnect);
         }
@@ -346,7 +345,7 @@ final class Pool {
     }
 
     void close() {
-      try (var held = lock.hold()) {
+      synchronized (lock) {
         isClosed = true;
         Optional.ofNullable(idle.poll())
             .flatMap(found -> found)

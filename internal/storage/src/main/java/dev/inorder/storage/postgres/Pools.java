@@ -1,6 +1,5 @@
 package dev.inorder.storage.postgres;
 
-import dev.inorder.kit.service.Mutex;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.storage.postgres.Identity.Stamp;
 import java.sql.Connection;
@@ -28,7 +27,7 @@ public final class Pools {
       new Pools(DEFAULT_CONNECTIONS, Optional.empty(), Login.BY_URL);
 
   private final int connections;
-  private final Mutex lock = new Mutex();
+  private final Object lock = new Object();
   private final Optional<Map<String, Pool>> byUrl;
 
   private final Login login;
@@ -64,7 +63,7 @@ public final class Pools {
    */
   <T> T forSetup(String url, Function<Connection, T> work) throws SQLException {
     Optional<Pool.Share> open;
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       open =
           byUrl
               .map(pools -> pools.get(PostgresUrl.withoutSchema(url)))
@@ -86,13 +85,13 @@ public final class Pools {
    * waiting for the server. It does nothing for {@link #UNSHARED}.
    */
   public void disconnect() {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       byUrl.ifPresent(pools -> pools.values().forEach(Pool::disconnect));
     }
   }
 
   Pool.Share join(String url, Stamp found) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       var pools = byUrl.orElseGet(HashMap::new);
       var key = PostgresUrl.withoutSchema(url);
       return Optional.ofNullable(pools.get(key))

@@ -1,7 +1,6 @@
 package dev.inorder.storage.service;
 
 import dev.inorder.kit.service.DatabaseVariable;
-import dev.inorder.kit.service.Mutex;
 import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
@@ -16,7 +15,7 @@ import org.slf4j.LoggerFactory;
 /** The URL in a file, which is read again for each new connection so that its login can change. */
 public final class DatabaseUrlFile {
   private final Path file;
-  private final Mutex lock = new Mutex();
+  private final Object lock = new Object();
   private String url;
   private String lastWarning = "";
 
@@ -43,7 +42,7 @@ public final class DatabaseUrlFile {
   }
 
   private String current() {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       var found = read(file);
       if (found.isEmpty()) {
         warn("has no valid PostgreSQL URL; the previous login is used");

@@ -4,7 +4,6 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.inorder.kit.database.DatabaseUnusable;
-import dev.inorder.kit.service.Mutex;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -30,7 +29,7 @@ final class FileUse {
   /** Every connection in WAL mode holds a shared lock on these bytes of the database. */
   private static final Range CONNECTED = new Range(0x4000_0002L, 510);
 
-  private static final Mutex LOCK = new Mutex();
+  private static final Object LOCK = new Object();
 
   /** It also holds one on this byte of the -shm file beside the name that it opened. */
   private static final Range ATTACHED = new Range(128, 1);
@@ -51,19 +50,19 @@ final class FileUse {
   private record Range(long start, long length) {}
 
   static void startServing(Path file) {
-    try (var held = LOCK.hold()) {
+    synchronized (LOCK) {
       inode(file).ifPresent(inode -> SERVED.put(inode, file));
     }
   }
 
   static void stopServing(Path file) {
-    try (var held = LOCK.hold()) {
+    synchronized (LOCK) {
       SERVED.values().removeIf(file::equals);
     }
   }
 
   static boolean isServedHere(Path file) {
-    try (var held = LOCK.hold()) {
+    synchronized (LOCK) {
       return servedAs(file).isPresent();
     }
   }
@@ -74,7 +73,7 @@ final class FileUse {
    * @throws DatabaseUnusable if it is open under another name, or was last served under one
    */
   static void requireOwnLog(Path file) {
-    try (var held = LOCK.hold()) {
+    synchronized (LOCK) {
       if (servedAs(file).isPresent()) {
         if (!servedAs(file).equals(Optional.of(read(file, file::toRealPath)))) {
           throw inUseElsewhere(file);
@@ -100,7 +99,7 @@ final class FileUse {
    * @throws DatabaseUnusable if any process has it open
    */
   static void requireUnused(Path file) {
-    try (var held = LOCK.hold()) {
+    synchronized (LOCK) {
       requireOwnLog(file);
       if (isServedHere(file) || persists(file, () -> isLocked(file, CONNECTED))) {
         throw new DatabaseUnusable(file + " is in use by another process");
@@ -141,7 +140,7 @@ final class FileUse {
 
   /** A backup's copy is not, until it is served. */
   static boolean isInWalMode(Path file) throws IOException {
-    try (var held = LOCK.hold()) {
+    synchronized (LOCK) {
       var format = ByteBuffer.allocate(1);
       try (var channel = FileChannel.open(file)) {
         return channel.read(format, FORMAT_AT) == 1 && format.get(0) == WAL_FORMAT;

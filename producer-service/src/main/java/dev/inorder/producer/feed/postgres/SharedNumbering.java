@@ -1,7 +1,6 @@
 package dev.inorder.producer.feed.postgres;
 
 import dev.inorder.kit.service.Loop;
-import dev.inorder.kit.service.Mutex;
 import dev.inorder.producer.feed.Numbering;
 import dev.inorder.producer.feed.postgres.OpenSpans.Run;
 import dev.inorder.storage.Database;
@@ -121,7 +120,7 @@ public final class SharedNumbering implements Numbering {
 
   private final String replica = UUID.randomUUID().toString();
   private final Database database;
-  private final Mutex lock = new Mutex();
+  private final Object lock = new Object();
 
   /** The last state in which there was nothing to number. */
   private volatile String searched = "";
@@ -174,7 +173,7 @@ public final class SharedNumbering implements Numbering {
 
   @Override
   public long numberNew() {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       Pass pass;
       do {
         Loop.endStepIfClosed();

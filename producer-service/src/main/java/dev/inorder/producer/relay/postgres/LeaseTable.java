@@ -41,7 +41,9 @@ final class LeaseTable extends Leases {
   LeaseTable(Transaction tx, List<String> claims) {
     this.tx = tx;
     if (!claims.isEmpty()) {
-      tx.list(LIST, row -> Map.entry(row.text("claim"), leased(row)), new TextArray(claims)).stream()
+      tx
+          .list(LIST, row -> Map.entry(row.text("claim"), leased(row)), new TextArray(claims))
+          .stream()
           .collect(groupingBy(Map.Entry::getKey, mapping(Map.Entry::getValue, toList())))
           .forEach((claim, events) -> {
             var until = LeaseId.parse(claim).orElseThrow().until();
@@ -84,7 +86,11 @@ final class LeaseTable extends Leases {
 
   private static Leased leased(Row row) {
     var result = row.integer("is_deferred") == 1 ? DeliveryOutcome.DEFERRED : DeliveryOutcome.SENT;
-    return new Leased(new EventId(row.text("event_id")), new FlowId(row.text("flow_id")), row.integer("seq"), result);
+    return new Leased(
+        new EventId(row.text("event_id")),
+        new FlowId(row.text("flow_id")),
+        row.integer("seq"),
+        result);
   }
 
   /** The id of a claim, which says itself when its lease is over. */

@@ -161,7 +161,12 @@ final class SharedClaim extends Batch {
             row -> {
               row.optionalText("flow_id")
                   .map(FlowId::new)
-                  .map(flow -> new Unread(row.integer("transaction"), row.integer("position"), flow, row.integer("seq")))
+                  .map(flow ->
+                      new Unread(
+                          row.integer("transaction"),
+                          row.integer("position"),
+                          flow,
+                          row.integer("seq")))
                   .ifPresent(events::add);
               return row.text("snapshot");
             },

@@ -2,7 +2,6 @@ package dev.inorder.producer.relay.sqlite;
 
 import dev.inorder.event.FlowId;
 import dev.inorder.kit.service.Elapsed;
-import dev.inorder.kit.service.Mutex;
 import dev.inorder.kit.service.Signal;
 import dev.inorder.kit.service.SteadyClock;
 import dev.inorder.producer.model.FlowSituation.DeliveryStatus;
@@ -26,7 +25,7 @@ import java.util.random.RandomGenerator;
 /** Dispatch on SQLite. One process owns the file, so leases and backoffs stay in memory. */
 public final class LocalDispatch implements Dispatch {
   private final Outbox outbox;
-  private final Mutex lock = new Mutex();
+  private final Object lock = new Object();
   private final InstantSource clock;
 
   /** Leases and pauses end by it. */
@@ -65,7 +64,7 @@ public final class LocalDispatch implements Dispatch {
 
   @Override
   public void capabilityChanged() {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       scan.recheckHold();
       happened.raise();
     }
@@ -100,7 +99,7 @@ public final class LocalDispatch implements Dispatch {
 
   @Override
   public void sendAgain(Set<FlowId> flows) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       turns.quarantine(Set.copyOf(outbox.quarantinedFlows()));
       var policy = policy();
       flows.forEach(flow -> turns.recall(flow, policy));
@@ -111,7 +110,7 @@ public final class LocalDispatch implements Dispatch {
   @Override
   public DeliveryStatus delivery(FlowId flow) {
     boolean isHeld = outbox.holdsTypedEvents() && outbox.typedFlows(Set.of(flow)).contains(flow);
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       return new DeliveryStatus(
           turns.attempts(flow), turns.waits.hasInFlight(flow), silentSince(), failure, isHeld);
     }
@@ -119,14 +118,14 @@ public final class LocalDispatch implements Dispatch {
 
   @Override
   public Optional<String> failure() {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       return failure;
     }
   }
 
   @Override
   public Optional<Instant> silentSince() {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       boolean isSilent = asking == 0 && Elapsed.exceeds(SILENCE, lastAsked, clock.instant());
       return isSilent ? Optional.of(lastAsked) : Optional.empty();
     }
@@ -134,7 +133,7 @@ public final class LocalDispatch implements Dispatch {
 
   @Override
   public int quarantinedFlows() {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       return turns.quarantinedFlows();
     }
   }
@@ -150,14 +149,14 @@ public final class LocalDispatch implements Dispatch {
   }
 
   private void ask(int change) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       asking += change;
       lastAsked = clock.instant();
     }
   }
 
   private List<OutboxEntry> claimNow(String claim, int limit) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       var policy = policy();
       lastAsked = clock.instant();
       turns.passTo(policy);
@@ -176,7 +175,7 @@ public final class LocalDispatch implements Dispatch {
   }
 
   private ReportResult settle(Report report, Outbox.StoredReceipts kept, DispatchPolicy policy) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       turns.passTo(policy);
       // Where the lease holds, only a refusal changes which flows are kept back.
       if (report.claim().filter(turns::holds).isEmpty()
@@ -191,7 +190,7 @@ public final class LocalDispatch implements Dispatch {
 
   /** The wait until a lease or a pause is over, if that is sooner. */
   private Duration untilNext(Duration patience) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       return turns
           .next()
           .map(next -> Duration.between(time.instant(), next))

@@ -1,6 +1,5 @@
 package dev.inorder.relay.transport.kafka;
 
-import dev.inorder.kit.service.Mutex;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -9,7 +8,7 @@ import org.apache.kafka.common.KafkaException;
 /** A client of Kafka that is opened when it is needed, and anew after it has failed. */
 final class Client<T> implements AutoCloseable {
   private final Supplier<T> open;
-  private final Mutex lock = new Mutex();
+  private final Object lock = new Object();
   private final Consumer<T> end;
   private Optional<T> current = Optional.empty();
   private boolean closed;
@@ -25,7 +24,7 @@ final class Client<T> implements AutoCloseable {
    * @throws KafkaException if none can be opened, as after the end
    */
   T get() {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       if (closed) {
         throw new KafkaException("closed");
       }
@@ -38,7 +37,7 @@ final class Client<T> implements AutoCloseable {
 
   /** Lets go of one that failed. */
   void drop() {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       var failed = current;
       current = Optional.empty();
       failed.ifPresent(end);
@@ -47,14 +46,14 @@ final class Client<T> implements AutoCloseable {
 
   /** Does something to the one that is open, if any. */
   void ifOpen(Consumer<T> act) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       current.ifPresent(act);
     }
   }
 
   @Override
   public void close() {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       closed = true;
       drop();
     }

@@ -2,7 +2,6 @@ package dev.inorder.relay.transport.kafka;
 
 import dev.inorder.event.EventId;
 import dev.inorder.event.RelayWord;
-import dev.inorder.kit.service.Mutex;
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.ClaimedEvent.Receipt;
@@ -36,7 +35,7 @@ public final class TopicInbox implements Inbox, AutoCloseable {
   private static final Duration FAILURE_LIFETIME = Duration.ofSeconds(40);
 
   private final Topic topic;
-  private final Mutex lock = new Mutex();
+  private final Object lock = new Object();
   private final Client<Admin> admin;
   private final Client<Producer<String, String>> client;
   private final Consumer<RelayEvent> events;
@@ -114,7 +113,7 @@ public final class TopicInbox implements Inbox, AutoCloseable {
   }
 
   private void recordFailure(List<Receipt> receipts, PeerFailed failure) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       var failed = receipts.stream().filter(receipt -> receipt.result() != RelayWord.SENT).toList();
       if (!failed.isEmpty()) {
         unwritten =
@@ -126,7 +125,7 @@ public final class TopicInbox implements Inbox, AutoCloseable {
   }
 
   private void clearFailure(List<ClaimedEvent> written) {
-    try (var held = lock.hold()) {
+    synchronized (lock) {
       if (unwritten.orElse(null) instanceof Unwritten(var id, long since)
           && (System.nanoTime() - since > FAILURE_LIFETIME.toNanos()
               || written.stream().anyMatch(event -> event.eventId().equals(id)))) {

@@ -3,7 +3,6 @@ package dev.inorder.kit.http.server;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.service.Memo;
-import dev.inorder.kit.service.Mutex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -32,7 +31,7 @@ public final class HttpServer implements AutoCloseable {
   private final Supplier<List<Route>> routes;
   private final Shared shared;
   private final IntSupplier connectionLimit;
-  private final Mutex lock = new Mutex();
+  private final Object lock = new Object();
   private @Nullable ServerSocketChannel channel;
   private @Nullable Selector firstClient;
   private @Nullable JettyServer jetty;
@@ -88,19 +87,21 @@ public final class HttpServer implements AutoCloseable {
     if (listening == Listening.NEVER) {
       return this;
     }
-    try (var held = lock.hold()) {
-      var bound = ServerSocketChannel.open();
-      channel = bound;
-      bound.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-      bound.bind(new InetSocketAddress(entrance.host(), entrance.port()), ACCEPT_QUEUE);
-      port = bound.socket().getLocalPort();
-      if (listening == Listening.AT_ONCE) {
-        startJetty(bound);
-      } else {
-        var selector = Selector.open();
-        firstClient = selector;
-        bound.configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
-        Thread.ofPlatform().name("http " + port).start(() -> awaitClient(bound, selector));
+    try {
+      synchronized (lock) {
+        var bound = ServerSocketChannel.open();
+        channel = bound;
+        bound.setOption(StandardSocketOptions.SO_REUSEADDR, true);
+        bound.bind(new InetSocketAddress(entrance.host(), entrance.port()), ACCEPT_QUEUE);
+        port = bound.socket().getLocalPort();
+        if (listening == Listening.AT_ONCE) {
+          startJetty(bound);
+        } else {
+          var selector = Selector.open();
+          firstClient = selector;
+          bound.configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
+          Thread.ofPlatform().name("http " + port).start(() -> awaitClient(bound, selector));
+        }
       }
     } catch (IOException | UnresolvedAddressException e) {
       close();
@@ -121,7 +122,7 @@ public final class HttpServer implements AutoCloseable {
   private void awaitClient(ServerSocketChannel bound, Selector selector) {
     try {
       selector.select();
-      try (var held = lock.hold()) {
+      synchronized (lock) {
         selector.close();
         bound.configureBlocking(true);
         startJetty(bound);
@@ -168,14 +169,15 @@ public final class HttpServer implements AutoCloseable {
   }
 
   void close(Duration longestFinish) {
-    try (var held = lock.hold();
-        var bound = channel;
-        var selector = firstClient) {
-      if (jetty != null) {
-        jetty.close(longestFinish);
+    synchronized (lock) {
+      try (var bound = channel;
+          var selector = firstClient) {
+        if (jetty != null) {
+          jetty.close(longestFinish);
+        }
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

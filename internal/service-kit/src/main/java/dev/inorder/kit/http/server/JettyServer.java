@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.Route;
-import dev.inorder.kit.service.Mutex;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
@@ -154,7 +153,7 @@ final class JettyServer {
 
   /** Listens on the entrance's port. If the entrance has a certificate, it accepts only TLS. */
   static class PortConnector extends ServerConnector {
-    private final Mutex accepting = new Mutex();
+    private final Object accepting = new Object();
 
     PortConnector(Entrance entrance, Server server, HttpConfiguration http) {
       super(
@@ -177,7 +176,7 @@ final class JettyServer {
 
     @Override
     public void accept(int acceptor) throws IOException {
-      try (var held = accepting.hold()) {
+      synchronized (accepting) {
         // Jetty would call this in a busy loop until the server stops.
         if (!isOpen()) {
           throw new ClosedChannelException();
@@ -193,7 +192,9 @@ final class JettyServer {
     @Override
     public void close() {
       super.close();
-      accepting.hold().close();
+      synchronized (accepting) {
+        // Getting the lock is the wait.
+      }
     }
   }
 }
