@@ -66,41 +66,44 @@
 
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <axe-core.version>4.11.0</axe-core.version>
-    <byteman.version>4.0.26</byteman.version>
-    <checker-qual.version>3.55.1</checker-qual.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <axe-core.version>4.14.1</axe-core.version>
+    <byteman.version>4.0.27</byteman.version>
+    <checker-qual.version>4.5.0</checker-qual.version>
     <cloudevents.version>4.0.1</cloudevents.version>
-    <errorprone.version>2.52.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
-    <jackson.version>2.22.2</jackson.version>
+    <!-- Later ones fail a whole batch for a lone surrogate in one name, which changes a released result. -->
+    <jackson.version>2.22.3</jackson.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <javalin.version>7.2.3</javalin.version>
+    <javalin.version>7.3.0</javalin.version>
     <jmh.version>1.37</jmh.version>
-    <jose4j.version>0.9.6</jose4j.version>
+    <jose4j.version>0.9.7</jose4j.version>
+    <!-- Later ones print an unrelated message into the output of the tests. -->
     <jqwik.version>1.9.3</jqwik.version>
+    <!-- Version 3 needs Jackson 3, as version 9 of the Logstash encoder does. -->
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <kafka.version>4.4.0</kafka.version>
-    <kotlin.version>2.2.20</kotlin.version>
-    <logback.version>1.6.6</logback.version>
+    <kotlin.version>2.5.0</kotlin.version>
+    <logback.version>1.6.10</logback.version>
     <logstash-encoder.version>8.1</logstash-encoder.version>
-    <micrometer.version>1.17.2</micrometer.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <okhttp.version>5.5.1</okhttp.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <picocli.version>4.7.7</picocli.version>
-    <re2j.version>1.8</re2j.version>
-    <selenium.version>4.53.0</selenium.version>
+    <re2j.version>1.9</re2j.version>
+    <selenium.version>4.55.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <standardwebhooks.version>1.3.0</standardwebhooks.version>
-    <sqlite.version>3.54.1.0</sqlite.version>
+    <sqlite.version>3.55.0.0</sqlite.version>
     <postgresql.version>42.7.15</postgresql.version>
     <hikari.version>7.1.0</hikari.version>
-    <swagger-ui.version>5.34.1</swagger-ui.version>
+    <swagger-ui.version>5.36.0</swagger-ui.version>
     <testcontainers.version>2.0.5</testcontainers.version>
   </properties>
 
@@ -709,7 +712,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.2.1</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <goals>
@@ -760,7 +763,7 @@
             <!-- Replaces the deploy plugin. It waits for validation, and leaves publishing to a maintainer. -->
             <groupId>org.sonatype.central</groupId>
             <artifactId>central-publishing-maven-plugin</artifactId>
-            <version>0.10.0</version>
+            <version>0.12.0</version>
             <extensions>true</extensions>
           </plugin>
         </plugins>
@@ -779,22 +782,22 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -820,7 +823,7 @@
                of its jar, so that nothing is unpacked into a temporary folder at each start. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
           <configuration>
             <silent>true</silent>
           </configuration>
@@ -853,7 +856,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.6</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- Totals and failures, but no lines per class. -->
             <statelessTestsetInfoReporter>
@@ -868,12 +871,12 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.6</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- Totals and failures, but no lines per class. -->
             <statelessTestsetInfoReporter>
@@ -889,7 +892,7 @@
           <!-- Fails if a program written against the released jar would no longer link or compile. -->
           <groupId>com.github.siom79.japicmp</groupId>
           <artifactId>japicmp-maven-plugin</artifactId>
-          <version>0.26.1</version>
+          <version>1.1.0</version>
           <executions>
             <execution>
               <id>released-api</id>
@@ -926,14 +929,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
-        <dependencies>
-          <dependency>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>extra-enforcer-rules</artifactId>
-            <version>1.12.1</version>
-          </dependency>
-        </dependencies>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>one-version-of-everything</id>
@@ -957,7 +953,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
+        <version>3.3.0</version>
         <executions>
           <execution>
             <!-- Maven prints this id where no such JDK is found, so it says what to do. -->
@@ -976,7 +972,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
         <configuration>
           <fork>true</fork>
           <showWarnings>true</showWarnings>

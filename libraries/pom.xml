@@ -23,7 +23,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
-    <spring-boot-4.version>4.2.0</spring-boot-4.version>
+    <spring-boot-4.version>4.2.1</spring-boot-4.version>
   </properties>
 
   <profiles>
@@ -51,7 +51,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.2.1</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <goals>

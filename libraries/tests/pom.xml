@@ -115,7 +115,7 @@
     <dependency>
       <groupId>org.liquibase</groupId>
       <artifactId>liquibase-core</artifactId>
-      <version>4.31.1</version>
+      <version>4.33.0</version>
       <scope>test</scope>
     </dependency>
     <!-- The services run from their own jars; these only build them first. -->

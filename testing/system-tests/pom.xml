@@ -112,6 +112,13 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
+        <dependencies>
+          <dependency>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>extra-enforcer-rules</artifactId>
+            <version>1.14.0</version>
+          </dependency>
+        </dependencies>
         <executions>
           <execution>
             <!-- Here, where the libraries of all programs meet, and their jars are made. -->

@@ -104,7 +104,7 @@ class HttpStopTest {
         var client = RawClient.to(connector.getLocalPort())) {
       accepted.join();
       var closing = Thread.ofPlatform().start(connector::close);
-      await().until(() -> closing.getState() == Thread.State.WAITING || !closing.isAlive());
+      await().until(() -> closing.getState() == Thread.State.BLOCKED || !closing.isAlive());
       assertThat(closing.isAlive()).isTrue();
       mayContinue.complete(true);
       closing.join();
