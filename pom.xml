@@ -824,9 +824,6 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
-          <configuration>
-            <silent>true</silent>
-          </configuration>
           <executions>
             <execution>
               <id>libraries</id>
