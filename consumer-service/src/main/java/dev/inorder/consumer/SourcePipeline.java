@@ -152,7 +152,7 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
             .activity()
             .map(
                 activity -> new ReplicaPoller(activity, feed, loop, shared.runners, telemetry::on));
-    var unused = shared.subscriptions.thenRun(deleting::start);
+    var _ = shared.subscriptions.thenRun(deleting::start);
   }
 
   @Override

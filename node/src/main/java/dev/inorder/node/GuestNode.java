@@ -82,7 +82,7 @@ final class GuestNode implements StartedNode {
         settings.producer().flowTypes().stream().flatMap(file -> file.type().stream()).toList();
     Supplier<List<FlowType>> types =
         () -> Stream.concat(own.stream(), node.consumer.flowTypes().stream()).toList();
-    var unused = started.thenRun(() -> warnings.start(types));
+    var _ = started.thenRun(() -> warnings.start(types));
   }
 
   @Override

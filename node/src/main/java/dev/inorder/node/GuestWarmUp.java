@@ -26,7 +26,7 @@ public final class GuestWarmUp {
   private final Set<Class<?>> linked = new HashSet<>();
 
   public GuestWarmUp(NodeHost host) throws JsonProcessingException, ClassNotFoundException {
-    var unused = new GuestSetup(host);
+    var _ = new GuestSetup(host);
     for (var schema : List.of(ProducerSchema.POSTGRES, ConsumerSchema.POSTGRES)) {
       // Both keep what they have found in the migrations.
       Tuning.of(schema);

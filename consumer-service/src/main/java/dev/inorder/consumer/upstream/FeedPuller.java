@@ -305,7 +305,7 @@ public final class FeedPuller implements AutoCloseable {
   private void release() {
     leasedUntil = System.nanoTime();
     try {
-      var unused =
+      var _ =
           target
               .get()
               .inbox()

@@ -100,7 +100,7 @@ public final class ReplicaStore {
       }
       findDroppedAt = System.nanoTime() + RENEWAL.toNanos();
     }
-    return lacked;
+    return List.copyOf(lacked);
   }
 
   void leave() {

@@ -57,7 +57,7 @@ final class SqlPageSurvey {
             texts(view, events.stream().map(event -> event.eventId().value())),
             texts(view, events.stream().map(event -> event.kind().value())));
     return () -> {
-      var unused = rows.get();
+      var _ = rows.get();
       return survey;
     };
   }

@@ -126,7 +126,7 @@ class TypedInboxTest {
   void flowsLeftOutOfAFullRoundGoFirstInTheNext() {
     var flows = Stream.of("A", "B", "C", "D", "E").map(FlowId::new).toList();
     flows.forEach(flow -> receive(events(flow, 6, LARGE)));
-    try (var ignored = ApplyLoop.start(applier, inbox, CLOCK, unused -> {})) {
+    try (var ignored = ApplyLoop.start(applier, inbox, CLOCK, _ -> {})) {
       await().until(() -> rounds.size() == 3);
     }
     assertThat(rounds)

@@ -180,7 +180,7 @@ class FollowingTest {
         var clients = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < flows; i++) {
         var flow = "f" + i;
-        var unused =
+        var _ =
             clients.submit(() -> {
               consumer.receive(step(flow, 3));
               consumer.receiveBatch(step(flow, 1).body(), step(flow, 2).body());

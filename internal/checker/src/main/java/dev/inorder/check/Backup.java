@@ -201,7 +201,7 @@ public final class Backup {
     for (var id : sources()) {
       requests.add(ofConsumer(Sources.file(consumer, id), Sources.file(consumerDb, id)));
     }
-    return requests;
+    return List.copyOf(requests);
   }
 
   private Restore.Request ofSource(Path consumerDb, String wanted) {

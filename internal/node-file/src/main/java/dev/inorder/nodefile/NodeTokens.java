@@ -68,7 +68,7 @@ record NodeTokens(ConfigValue inline, ConfigValue file) {
     if (tokens.isEmpty() && !faults.isEmpty()) {
       throw new SettingsInvalid(faults.getFirst().getMessage() + "; or set INORDER_TOKEN");
     }
-    return tokens;
+    return List.copyOf(tokens);
   }
 
   private String listed() {

@@ -33,7 +33,7 @@ public interface Snapshot {
    */
   default void followIndexes() {
     if (dialect() == Dialect.POSTGRES) {
-      var unused =
+      var _ =
           listLater(
               "SELECT set_config('enable_sort', 'off', true), set_config('enable_bitmapscan', 'off', true)",
               ignored -> true);

@@ -66,7 +66,7 @@ public @Command(
     var producer = file(Service.PRODUCER);
     var consumer = file(Service.CONSUMER);
     // Fails before anything is moved.
-    var unused = List.of(service(producer), service(consumer));
+    var _ = List.of(service(producer), service(consumer));
     int code = migrate(producer, PostgresUrl.withSchema(url, node.schema(Service.PRODUCER)));
     if (code == 0) {
       code = migrate(consumer, PostgresUrl.withSchema(url, node.schema(Service.CONSUMER)));

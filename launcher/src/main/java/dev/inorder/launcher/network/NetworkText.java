@@ -132,7 +132,7 @@ public record NetworkText(Terminal terminal) {
                 .lines(terminal));
     lines.add("For a flow's cause and remedy, for example:");
     lines.add(Hint.command("explain", flows.getFirst().path("flow_id").asText(), options));
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static String stall(JsonNode stall) {

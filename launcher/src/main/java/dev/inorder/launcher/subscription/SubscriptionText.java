@@ -103,7 +103,7 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
       lines.add("To retry or skip a flow's failed event, for example:");
       lines.addAll(retryAndSkip(name, failures.getFirst()));
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   /** The skipped events of one source, and the command that replays them. */
@@ -125,7 +125,7 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
       lines.add("To replay the skipped events:");
       lines.add(replaySkipped(name, ""));
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private List<String> skipsOfFlow(JsonNode progress) {

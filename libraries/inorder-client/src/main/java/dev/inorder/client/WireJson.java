@@ -52,7 +52,7 @@ final class WireJson {
           objects.add(text.substring(from, offset(parser) + 1));
         }
       }
-      return objects;
+      return List.copyOf(objects);
     } catch (IOException e) {
       return List.of();
     }

@@ -303,7 +303,7 @@ final class AdminLookups implements KafkaCluster {
 
     void close() {
       admin.completeExceptionally(new TimeoutException());
-      var unused =
+      var _ =
           opening.thenAcceptAsync(open -> open.close(Duration.ZERO), OrderedProducer.BACKGROUND);
     }
   }

@@ -106,11 +106,11 @@ final class OrderedProducer {
       for (var write : start(records.subList(responses.size(), records.size()), topic)) {
         responses.add(await(write, name));
         if (responses.getLast().result() != Response.Result.SUCCESS) {
-          return responses;
+          return List.copyOf(responses);
         }
       }
     }
-    return responses;
+    return List.copyOf(responses);
   }
 
   /**
@@ -125,7 +125,7 @@ final class OrderedProducer {
       var write = new Write(record, topic, isLast);
       writes.add(write.response);
       try {
-        var unused = producer.join().send(record, write);
+        var _ = producer.join().send(record, write);
       } catch (RuntimeException e) {
         write.fail(e);
       }
@@ -161,7 +161,7 @@ final class OrderedProducer {
   Response abort(Response cause) {
     var earlier = abortedBy.compareAndExchange(null, cause);
     if (earlier == null) {
-      var unused = producer.thenRunAsync(this::close, BACKGROUND);
+      var _ = producer.thenRunAsync(this::close, BACKGROUND);
     }
     return Objects.requireNonNullElse(earlier, cause);
   }

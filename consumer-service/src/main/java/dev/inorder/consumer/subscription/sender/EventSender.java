@@ -256,13 +256,13 @@ final class EventSender implements Sender {
       }
       if (attempts.isEmpty()) {
         window.putBack(run.asResend());
-        return attempts;
+        return List.copyOf(attempts);
       }
       window.finish(run, attempts);
       for (int i = 0; isCurrent && i < attempts.size(); i++) {
         updateEndpoint(responses.get(i), attempts.get(i), now);
       }
-      return attempts;
+      return List.copyOf(attempts);
     }
   }
 

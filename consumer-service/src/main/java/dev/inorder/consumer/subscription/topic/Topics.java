@@ -212,7 +212,7 @@ public final class Topics implements AutoCloseable {
         break;
       }
     }
-    return warnings;
+    return List.copyOf(warnings);
   }
 
   /**

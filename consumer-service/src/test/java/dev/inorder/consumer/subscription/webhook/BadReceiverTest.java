@@ -75,7 +75,7 @@ class BadReceiverTest extends SubscriptionFixture {
   void faultIsAFailedAttemptWithAShortError(Fault fault) throws IOException {
     try (var threads = Executors.newVirtualThreadPerTaskExecutor();
         var server = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
-      var unused =
+      var _ =
           threads.submit(() -> {
             while (!server.isClosed()) {
               var socket = server.accept();

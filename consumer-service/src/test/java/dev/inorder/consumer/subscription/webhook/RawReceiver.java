@@ -36,7 +36,7 @@ final class RawReceiver implements AutoCloseable {
   RawReceiver(ServerSocketFactory sockets, Script script) throws IOException {
     this.server = sockets.createServerSocket(0, 64, InetAddress.getLoopbackAddress());
     this.script = script;
-    var unused =
+    var _ =
         threads.submit(() -> {
           while (true) {
             var socket = server.accept();

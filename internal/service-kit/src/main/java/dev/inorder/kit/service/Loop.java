@@ -50,7 +50,7 @@ public final class Loop implements AutoCloseable {
    */
   public static Loop start(String name, Step step, Consumer<Throwable> failures) {
     var loop = new Loop(name, step, failures);
-    var unused = POSTPONED.get().thenRun(loop.begin::countDown);
+    var _ = POSTPONED.get().thenRun(loop.begin::countDown);
     loop.executor.execute(loop::repeat);
     return loop;
   }

@@ -53,7 +53,7 @@ class GuardTest {
     return Arrays.stream(Role.values())
         .map(role ->
             Route.post(role, "/" + role.word(), ignored -> Response.text(200, "text/plain", "done"))
-                .orLines(ignored -> lines -> lines.stream().map(unused -> done())))
+                .orLines(ignored -> lines -> lines.stream().map(_ -> done())))
         .toList();
   }
 

@@ -23,7 +23,7 @@ public final class LiveWarnings implements AutoCloseable {
   public LiveWarnings(Statement statement, Consumer<String> listener) {
     this.statement = statement;
     this.listener = listener;
-    var unused =
+    var _ =
         timer.scheduleWithFixedDelay(this::passOn, 0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
   }
 

@@ -62,7 +62,7 @@ final class Checkpoints implements AutoCloseable {
     seen = Math.min(seen, pages);
     if (underWay.isEmpty()) {
       if (pages - seen >= MANY) {
-        var unused = beginBeside();
+        var _ = beginBeside();
       }
     } else if (underWay.get().isDone() || pages - seen >= TOO_MANY) {
       finish();

@@ -70,7 +70,7 @@ class SharedPoolTest {
     var release = new CompletableFuture<Boolean>();
     var stuck =
         IntStream.range(0, 20)
-            .mapToObj(ignored -> async(() -> hanging.read(unused -> release.join())))
+            .mapToObj(ignored -> async(() -> hanging.read(_ -> release.join())))
             .toList();
     try (var locker = DriverManager.getConnection(SERVER.url());
         var statement = locker.createStatement()) {
@@ -99,7 +99,7 @@ class SharedPoolTest {
         IntStream.range(0, SIZE - 2)
             .mapToObj(ignored ->
                 async(() ->
-                    database.read(unused -> {
+                    database.read(_ -> {
                       allHoldOne.arriveAndAwaitAdvance();
                       return count(database);
                     })))

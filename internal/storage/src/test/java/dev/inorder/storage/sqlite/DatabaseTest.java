@@ -89,7 +89,7 @@ class DatabaseTest {
       var gate = new CountDownLatch(1);
       try (var callers = Executors.newVirtualThreadPerTaskExecutor()) {
         var running = new CountDownLatch(1);
-        var unused =
+        var _ =
             callers.submit(() ->
                 database.write(tx -> {
                   running.countDown();

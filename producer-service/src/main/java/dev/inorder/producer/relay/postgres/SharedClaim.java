@@ -241,6 +241,6 @@ final class SharedClaim extends Batch {
     if (rows.size() == room || bytesLeft(upTo) <= 0) {
       taken.replace(rows.getLast().getKey(), Taken.ALL, Taken.PART);
     }
-    return taken;
+    return Map.copyOf(taken);
   }
 }

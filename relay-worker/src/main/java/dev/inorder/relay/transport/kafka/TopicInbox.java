@@ -92,7 +92,7 @@ public final class TopicInbox implements Inbox, AutoCloseable {
     var writes = claimed.stream().map(ignored -> new CompletableFuture<RecordMetadata>()).toList();
     try {
       for (int i = 0; i < claimed.size(); i++) {
-        var unused =
+        var _ =
             producer.send(EventRecord.of(claimed.get(i), topic.name()), completing(writes.get(i)));
       }
       await(writes, longest.minusNanos(System.nanoTime() - begin));

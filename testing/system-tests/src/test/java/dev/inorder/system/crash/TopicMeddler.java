@@ -49,11 +49,11 @@ final class TopicMeddler implements AutoCloseable {
     try (var writer =
         new KafkaProducer<>(servers, new StringSerializer(), new StringSerializer())) {
       for (var found : everything().reversed()) {
-        var unused =
+        var _ =
             writer.send(
                 new ProducerRecord<>(topic, null, found.key(), found.value(), found.headers()));
       }
-      var unused = writer.send(new ProducerRecord<>(topic, "somebody else's")).get();
+      var _ = writer.send(new ProducerRecord<>(topic, "somebody else's")).get();
     }
   }
 

@@ -21,7 +21,7 @@ record Hold(Stage stage, Client service, String path, String farewell) {
   static Hold atConsumer(Stage stage, Client consumer) throws IOException {
     var path = "/subscriptions/backup";
     int port = FreePort.find();
-    try (var ignored = new Receiver(port, stage.file("refused.log"), unused -> false)) {
+    try (var ignored = new Receiver(port, stage.file("refused.log"), _ -> false)) {
       stage.put(consumer, path, "{" + Receiver.webhook(port) + "}");
       stage.post(consumer, path + "/pause", Stage.SIGNATURE);
     }

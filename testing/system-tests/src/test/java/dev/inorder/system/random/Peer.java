@@ -67,7 +67,7 @@ final class Peer implements AutoCloseable {
       }
     }
     assertThat(contents).as("the SQLite files of %s", name).hasSizeGreaterThanOrEqualTo(10);
-    return contents;
+    return Map.copyOf(contents);
   }
 
   /** Starts all replicas with more keys in their files, and does not wait. */

@@ -224,7 +224,7 @@ abstract class Stage {
         own(new Slot(random, seed -> new Handler(Receiver.class, port, receiverLog, seed))));
     logs.put(WEBHOOK, () -> ReceiverLog.read(receiverLog));
     var timer = own(Executors.newSingleThreadScheduledExecutor());
-    var unused =
+    var _ =
         timer.scheduleWithFixedDelay(
             () -> logs.keySet().forEach(name -> resume(consumer, name)),
             0,

@@ -175,11 +175,11 @@ class EveryInterleavingTest {
           for (int step = 0; isIn(committed, 1 << step); step++) {
             flow = ((Committed) decide(flow, first(i) + step, Optional.empty())).flow();
           }
-          var recorded = Optional.of(EVENTS.get(i)).filter(unused -> isIn(committed, place(i)));
+          var recorded = Optional.of(EVENTS.get(i)).filter(_ -> isIn(committed, place(i)));
           return switch (decide(flow, i, recorded)) {
-            case Committed unused when (committed + 1) == place(i) -> true;
-            case Existing unused when recorded.isPresent() -> false;
-            case Stale unused when (committed + 1) < place(i) -> false;
+            case Committed _ when (committed + 1) == place(i) -> true;
+            case Existing _ when recorded.isPresent() -> false;
+            case Stale _ when (committed + 1) < place(i) -> false;
             case AdvanceOutcome other -> throw new Violation(EVENTS.get(i) + ": " + other);
           };
         });
@@ -198,8 +198,8 @@ class EveryInterleavingTest {
         question(isKnown ? 1 : 0, 0, i),
         ignored -> {
           var event = EVENTS.get(i);
-          var recorded = Optional.of(entry(event)).filter(unused -> isKnown);
-          var holder = Optional.<EventId>of(event.eventId()).filter(unused -> isKnown);
+          var recorded = Optional.of(entry(event)).filter(_ -> isKnown);
+          var holder = Optional.<EventId>of(event.eventId()).filter(_ -> isKnown);
           var room =
               new InboxCapacity(
                   InboxLimits.DEFAULT, 0, () -> 0, () -> Projection.unknown(event.flowId()));
@@ -223,16 +223,16 @@ class EveryInterleavingTest {
             projection =
                 ((Applied)
                         projection.decide(
-                            event, true, Set.of(1), unused -> Optional.of(FlowType.BUILT_IN)))
+                            event, true, Set.of(1), _ -> Optional.of(FlowType.BUILT_IN)))
                     .moved();
           }
-          var here = Optional.of(EVENTS.get(i)).filter(unused -> isIn(inbox, place(i)));
+          var here = Optional.of(EVENTS.get(i)).filter(_ -> isIn(inbox, place(i)));
           boolean isBeyond = inbox > applied;
           return switch (projection.decide(
-              here, isBeyond, Set.of(1), unused -> Optional.of(FlowType.BUILT_IN))) {
-            case Applied unused when here.isPresent() -> true;
-            case Gap unused when here.isEmpty() && isBeyond -> false;
-            case Idle unused when here.isEmpty() && !isBeyond -> false;
+              here, isBeyond, Set.of(1), _ -> Optional.of(FlowType.BUILT_IN))) {
+            case Applied _ when here.isPresent() -> true;
+            case Gap _ when here.isEmpty() && isBeyond -> false;
+            case Idle _ when here.isEmpty() && !isBeyond -> false;
             case StepOutcome other -> throw new Violation(EVENTS.get(i) + ": " + other);
           };
         });

@@ -92,7 +92,7 @@ class PythonExamplesIT {
       placeOrders(ORDERS / 2);
       await().until(() -> !billedFlows().isEmpty());
       worker.close();
-      var unused = startWorker.get();
+      var _ = startWorker.get();
       placeOrders(ORDERS / 2);
 
       assertThat(shop.post("/orders/1/pay", "{}").status()).isEqualTo(200);

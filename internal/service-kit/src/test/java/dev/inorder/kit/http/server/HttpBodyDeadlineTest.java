@@ -44,7 +44,7 @@ class HttpBodyDeadlineTest {
     try (var client = RawClient.to(things.port());
         var dripping = Executors.newSingleThreadScheduledExecutor()) {
       client.send(POST + "Content-Length: 100\r\n\r\n");
-      var unused = dripping.scheduleAtFixedRate(() -> drip(client), 0, 100, TimeUnit.MILLISECONDS);
+      var _ = dripping.scheduleAtFixedRate(() -> drip(client), 0, 100, TimeUnit.MILLISECONDS);
       var answer = CompletableFuture.supplyAsync(() -> read(client));
       var other = RawClient.ask(things.port(), head("GET /things/b HTTP/1.1", "Host: x"));
       assertThat(other.status()).isEqualTo(200);

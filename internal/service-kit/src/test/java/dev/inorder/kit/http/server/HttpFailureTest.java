@@ -85,7 +85,7 @@ class HttpFailureTest {
   void aStreamThatFailsEndsAndOnlyAFailureOfOurCodeIsToldToUs() throws IOException {
     var failure = new IllegalStateException("a secret of the service");
     for (var cause : List.of(new StorageUnavailable("too many reads"), failure)) {
-      var answer = asking(ignored -> Response.events(unused -> failWith(cause)));
+      var answer = asking(ignored -> Response.events(_ -> failWith(cause)));
       assertThat(answer.status()).isEqualTo(200);
       assertThat(answer.body()).doesNotContain("secret");
     }
@@ -96,7 +96,7 @@ class HttpFailureTest {
   void whoeverStillWaitsAtTheStopMayAskAgain() throws IOException {
     var answer = asking(ignored -> interrupted()).isProblem(503, "storage_unavailable");
     assertThat(answer.body()).contains("the service is stopping");
-    assertThat(asking(ignored -> Response.events(unused -> interrupted())).status()).isEqualTo(200);
+    assertThat(asking(ignored -> Response.events(_ -> interrupted())).status()).isEqualTo(200);
     assertThat(failures()).isEmpty();
   }
 
