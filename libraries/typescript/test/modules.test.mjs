@@ -21,7 +21,7 @@ test('Jest loads the package with its default settings', t => run('jest --rootDi
 
 for (const [module, resolution] of [['commonjs', 'node10'], ['node16', 'node16'], ['esnext', 'bundler']]) {
   test(`the package's declarations compile with ${resolution}`, () =>
-    run(`tsc --noEmit --strict --target es2021 --types node,jest --module ${module} --moduleResolution ${resolution} commonjs/append.spec.ts`));
+    run(`tsc --noEmit --strict --ignoreDeprecations 6.0 --target es2021 --types node,jest --module ${module} --moduleResolution ${resolution} commonjs/append.spec.ts`));
 }
 
 test("handlers have each ORM's transaction type", () =>
