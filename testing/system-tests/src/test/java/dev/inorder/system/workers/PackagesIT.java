@@ -2,6 +2,7 @@ package dev.inorder.system.workers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.fixtures.HangWatchdog;
 import dev.inorder.fixtures.PostgresServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ class PackagesIT {
       assertThat(Packages.run(Packages.folder(), "\"$PYTHON\" -m pytest -q tests", variables))
           .containsPattern("\\d+ passed")
           .doesNotContain("skipped");
+      HangWatchdog.stepBegins();
       assertThat(
               Packages.run(
                   Packages.frameworks(), "node --test --test-reporter=tap *.test.mjs", variables))
