@@ -37,7 +37,7 @@ jobs:
           /usr/share/postgresql-common/pgdg/apt.postgresql.org.sh -y
           apt-get install -y --no-install-recommends "postgresql-$POSTGRES" pgbouncer nginx-light \
             chromium chromium-driver python3 python3-psycopg prometheus strace procps \
-            openjdk-17-jre-headless libatomic1 make
+            openjdk-17-jre-headless libatomic1 maven make
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
         with:
@@ -120,7 +120,7 @@ jobs:
           /usr/share/postgresql-common/pgdg/apt.postgresql.org.sh -y
           apt-get install -y --no-install-recommends postgresql-13 postgresql-15 postgresql-18 pgbouncer \
             nginx-light chromium chromium-driver python3 python3-psycopg python3-venv prometheus strace procps \
-            e2fsprogs openjdk-17-jre-headless libatomic1 make
+            e2fsprogs openjdk-17-jre-headless libatomic1 maven make
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
           echo "POSTGRES_BIN=/usr/lib/postgresql/$POSTGRES/bin" >>"$GITHUB_ENV"
       - uses: actions/checkout@v7
