@@ -41,7 +41,7 @@ import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.consumer.subscription.queue.SubscriptionRunners;
 import dev.inorder.consumer.upstream.ParkingRoutes;
 import dev.inorder.consumer.upstream.ParkingStore;
-import dev.inorder.consumer.upstream.SqlApplyOnArrival;
+import dev.inorder.consumer.upstream.SqlFastPage;
 import dev.inorder.consumer.upstream.StoredPage;
 import dev.inorder.consumer.upstream.UpstreamStore;
 import dev.inorder.event.Event;
@@ -61,7 +61,6 @@ import dev.inorder.storage.service.Storage;
 import dev.inorder.types.Registration;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -244,9 +243,10 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
   }
 
   UpstreamStore upstreamInbox(Subscriptions subscriptions) {
-    // Only SQL workers gain from the queue's shortcut, and they need PostgreSQL.
-    var shortcut =
-        new SqlApplyOnArrival(
+    // Only SQL workers gain if a page queues its events, and they need PostgreSQL.
+    var fast =
+        new SqlFastPage(
+            engine.inbox(),
             applier,
             queue,
             engine.policy().sqlWorkers().isPresent()
@@ -257,26 +257,24 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
                     .kit
                     .log()
                     .warn(
-                        "failed to apply events on arrival in {}; using separate transactions for a minute",
+                        "the fast path failed in {}; using the general path for a minute",
                         engine.storage().describe(),
                         cause));
     return new UpstreamStore(
         engine.inbox(),
         engine.storage().describe(),
         unhandled(subscriptions)::flows,
-        loop.map(ignored -> shortcut));
+        loop.map(ignored -> fast));
   }
 
   /** Announces a stored page, and returns when it is applied or after a timeout. */
   void fetched(StoredPage kept) throws InterruptedException {
     shared.telemetry.on(kept.outcomes(), kept.contexts());
-    Set<EventId> done = new HashSet<>();
-    kept.applied()
-        .ifPresent(each -> {
-          applied(each.round(), each.caughtUp());
-          each.round().applied().forEach(entry -> done.add(entry.eventId()));
-        });
-    var left = toApply(kept.outcomes(), kept.voided(), done);
+    if (kept.applied().isPresent()) {
+      applied(kept.applied().get().round(), kept.applied().get().caughtUp());
+      return;
+    }
+    var left = toApply(kept.outcomes(), kept.voided());
     if (loop.isPresent() && !left.isEmpty()) {
       loop.get().received(left);
       loop.get().awaitIdle(LONGEST_APPLY);
@@ -286,7 +284,7 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
   private void received(
       List<ReceiveOutcome> outcomes, Map<EventId, EventContext> contexts, Set<Event> voided) {
     shared.telemetry.on(outcomes, contexts);
-    loop.ifPresent(apply -> apply.received(toApply(outcomes, voided, Set.of())));
+    loop.ifPresent(apply -> apply.received(toApply(outcomes, voided)));
   }
 
   private void applied(ApplyEvent.Round round, List<QueueStore.CaughtUp> caughtUp) {
@@ -321,11 +319,10 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
     database.close();
   }
 
-  private static Set<FlowId> toApply(
-      List<ReceiveOutcome> outcomes, Set<Event> voided, Set<EventId> applied) {
+  private static Set<FlowId> toApply(List<ReceiveOutcome> outcomes, Set<Event> voided) {
     Set<FlowId> flows = new LinkedHashSet<>();
     for (var outcome : outcomes) {
-      if (outcome instanceof Accepted(var event) && !applied.contains(event.eventId())) {
+      if (outcome instanceof Accepted(var event)) {
         flows.add(event.flowId());
       }
     }

@@ -15,8 +15,10 @@ import dev.inorder.consumer.upstream.UpstreamRoutes;
 import dev.inorder.consumer.upstream.UpstreamStore;
 import dev.inorder.event.SourceId;
 import dev.inorder.kit.http.Route;
+import dev.inorder.kit.operations.CodePath;
 import dev.inorder.kit.operations.Gauges;
 import dev.inorder.kit.operations.LogMembers;
+import dev.inorder.kit.operations.Tally;
 import dev.inorder.kit.service.Memo;
 import dev.inorder.kit.service.OldPeer;
 import dev.inorder.peer.PeerFailed;
@@ -62,6 +64,13 @@ final class UpstreamWiring implements AutoCloseable {
   void start(int port, HttpOwnFeed own) {
     var settings = shared.settings();
     for (var upstream : settings.upstreams().all()) {
+      var pages =
+          new Tally<>(
+              shared.kit().registry(),
+              "inorder.upstream.pages",
+              "path",
+              CodePath.class,
+              Tags.of("source", upstream.name()));
       var caller =
           new HttpFeed.Caller(
               settings.upstreams().reader().orElseThrow(),
@@ -69,7 +78,8 @@ final class UpstreamWiring implements AutoCloseable {
               port,
               settings.entrance().tls().isPresent());
       var targets =
-          new Memo<SourcePipeline, FeedPuller.Target>(pipeline -> target(pipeline, upstream));
+          new Memo<SourcePipeline, FeedPuller.Target>(
+              pipeline -> target(pipeline, upstream, pages));
       var puller =
           new FeedPuller(
               upstream,
@@ -116,7 +126,8 @@ final class UpstreamWiring implements AutoCloseable {
     pullers.forEach(FeedPuller::close);
   }
 
-  private FeedPuller.Target target(SourcePipeline pipeline, Upstream upstream) {
+  private FeedPuller.Target target(
+      SourcePipeline pipeline, Upstream upstream, Tally<CodePath> pages) {
     var engine = pipeline.engine;
     var location =
         engine.storage() instanceof Storage.LocalFile(var path)
@@ -137,7 +148,8 @@ final class UpstreamWiring implements AutoCloseable {
                 pipeline.isShared()),
             upstream.types()),
         () ->
-            upstream.remote().isEmpty() && pipeline.isShared() && !hasSubscriber(pipeline.types()));
+            upstream.remote().isEmpty() && pipeline.isShared() && !hasSubscriber(pipeline.types()),
+        pages);
   }
 
   private boolean hasSubscriber(FlowTypes types) {
@@ -152,7 +164,8 @@ final class UpstreamWiring implements AutoCloseable {
       SourcePipeline own,
       UpstreamStore inbox,
       ReplicaStore replica,
-      BooleanSupplier mayLinger)
+      BooleanSupplier mayLinger,
+      Tally<CodePath> pages)
       implements FeedPuller.Target {
     @Override
     public FlowTypes types() {
@@ -172,6 +185,9 @@ final class UpstreamWiring implements AutoCloseable {
 
     @Override
     public void apply(StoredPage kept) throws InterruptedException {
+      if (!kept.outcomes().isEmpty()) {
+        pages.count(kept.applied().isPresent() ? CodePath.FAST : CodePath.GENERAL);
+      }
       own.fetched(kept);
       if (!kept.outcomes().isEmpty()
           && kept.outcomes().size() < SMALL_PAGE

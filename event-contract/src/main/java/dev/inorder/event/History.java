@@ -38,6 +38,11 @@ public record History(String text) {
     return Optional.of(text).filter(unused -> isKnown());
   }
 
+  /** Whether both are known, and differ. */
+  public boolean contradicts(History other) {
+    return isKnown() && other.isKnown() && !equals(other);
+  }
+
   private boolean isKnown() {
     return !equals(UNKNOWN);
   }

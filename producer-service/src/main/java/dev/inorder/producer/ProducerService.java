@@ -156,7 +156,7 @@ public final class ProducerService implements AutoCloseable {
           new FeedRoutes(
               new FetchHandler(
                   self,
-                  new FeedStore(database),
+                  new FeedStore(database, head.tail(), telemetry::served),
                   head,
                   new ReaderPositionCache(),
                   readers,

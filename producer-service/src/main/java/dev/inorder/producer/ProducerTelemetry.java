@@ -6,6 +6,7 @@ import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.TraceParent;
 import dev.inorder.kit.database.StorageUnavailable;
+import dev.inorder.kit.operations.CodePath;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.operations.LogMembers;
 import dev.inorder.kit.operations.Tally;
@@ -32,6 +33,7 @@ final class ProducerTelemetry {
   private final Logger log;
   private final Timeline timeline;
   private final Tally<AdvanceWord> advances;
+  private final Tally<CodePath> pages;
   private final Counter stale;
   private final Counter lost;
 
@@ -40,6 +42,7 @@ final class ProducerTelemetry {
     this.log = kit.log();
     this.timeline = timeline;
     this.advances = new Tally<>(registry, "inorder.advances", "outcome", AdvanceWord.class);
+    this.pages = new Tally<>(registry, "inorder.feed.pages", "path", CodePath.class);
     this.stale = registry.counter("inorder.stale.leases");
     this.lost = registry.counter("inorder.events.lost");
   }
@@ -76,6 +79,10 @@ final class ProducerTelemetry {
     var delivered = reported.kept().delivered().stream();
     timeline.add(delivered.filter(entry -> !entry.accepted()).toList(), TimelineEntry::accepted);
     timeline.add(reported.kept().refused(), TimelineEntry::refused);
+  }
+
+  void served(CodePath path) {
+    pages.count(path);
   }
 
   void diverged(Set<FlowId> flows) {

@@ -26,7 +26,6 @@ import dev.inorder.event.Base;
 import dev.inorder.event.Damage;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
-import dev.inorder.event.Kind;
 import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.FlowTypeTable;
 import dev.inorder.flowtypes.retention.DeletionTable;
@@ -41,7 +40,6 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -89,17 +87,9 @@ public final class SqlApplier implements Applier {
     rounds.accept(round);
   }
 
-  /**
-   * Prepares to apply events while a transaction accepts them.
-   *
-   * @param stored the projections of their flows, as that transaction has read them
-   * @param usedKinds see {@link FlowTypeTable.Lookup#putUsed}
-   */
-  public SqlArrivals arrivals(
-      Transaction tx, Map<FlowId, Projection> stored, Map<Kind, String> usedKinds) {
-    var lookup = types.in(tx);
-    usedKinds.forEach(lookup::putUsed);
-    return new SqlArrivals(tx, lookup, stored);
+  /** Prepares to apply a page's events while a transaction accepts them. */
+  public SqlArrivals arrivals(Transaction tx, RecentFlows recent, List<Event> page) {
+    return new SqlArrivals(tx, types.in(tx), recent, page);
   }
 
   /** The result of applying one flow's waiting events. */
@@ -125,7 +115,7 @@ public final class SqlApplier implements Applier {
     var moved = turns.stream().filter(Turn::hasMoved).toList();
     var done = moved.stream().flatMap(turn -> turn.done.stream()).toList();
     ProjectionTable.move(tx, moved.stream().collect(toMap(Turn::from, Turn::to)));
-    moved.forEach(turn -> keepTyped(tx, turn.events, lookup));
+    moved.forEach(turn -> keepTyped(tx, turn.events, lookup, Optional.empty()));
     var effects = moved.stream().flatMap(turn -> turn.effects.stream()).toList();
     int started =
         SqlReservedSteps.skipped(
@@ -188,11 +178,13 @@ public final class SqlApplier implements Applier {
     EffectTable.add(tx, steps, now);
   }
 
-  static void keepTyped(Transaction tx, List<Event> applied, FlowTypeTable.Lookup types) {
+  /** Records the events' kinds, and returns the flow's new merged data, if it has some. */
+  static Optional<String> keepTyped(
+      Transaction tx, List<Event> applied, FlowTypeTable.Lookup types, Optional<String> knownData) {
     applied.forEach(event -> types.markUsed(event.kind()));
-    if (!applied.isEmpty() && types.of(applied.getFirst().kind()).orElseThrow().merges()) {
-      ProjectionDataTable.merge(tx, applied);
-    }
+    return !applied.isEmpty() && types.of(applied.getFirst().kind()).orElseThrow().merges()
+        ? ProjectionDataTable.merge(tx, applied, knownData)
+        : Optional.empty();
   }
 
   /** Decides how far a flow goes. */

@@ -11,12 +11,15 @@ import dev.inorder.consumer.store.ProjectionDataTable;
 import dev.inorder.consumer.store.ProjectionTable;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
+import dev.inorder.event.History;
+import dev.inorder.event.Kind;
 import dev.inorder.flowtypes.FlowTypeTable;
 import dev.inorder.kit.database.ByteBudget;
 import dev.inorder.storage.Transaction;
 import dev.inorder.types.FlowType;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,52 +30,88 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies events in the transaction that accepts them, if each is simply its flow's next. Whatever
- * else can happen to an event is left to {@link SqlApplier}, and so are its successors.
+ * else can happen to an event is left to {@link SqlApplier}. It reads only what {@link RecentFlows}
+ * lacks, so the caller must check {@link #expected} before it writes.
  */
 public final class SqlArrivals {
   private final Transaction tx;
   private final FlowTypeTable.Lookup types;
-  private final Map<FlowId, Projection> stored;
+  private final RecentFlows recent;
+  private final Map<FlowId, Projection> stored = new HashMap<>();
+  private final Map<FlowId, String> storedData = new HashMap<>();
+  private final Map<Kind, FlowType> kinds = new HashMap<>();
   private final Map<FlowId, Projection> moved = new HashMap<>();
+  private final Map<FlowId, String> mergedData = new HashMap<>();
   private final Map<FlowId, List<Event>> events = new LinkedHashMap<>();
-  private final List<InboxEntry> entries = new ArrayList<>();
   private final List<StepOutcome.Applied> steps = new ArrayList<>();
-  private final ByteBudget mergedData = new ByteBudget();
-  private @Nullable Map<FlowId, Long> mergedSizes;
+  private final ByteBudget dataBudget = new ByteBudget();
+  private @Nullable Map<FlowId, Long> dataSizes;
 
-  SqlArrivals(Transaction tx, FlowTypeTable.Lookup types, Map<FlowId, Projection> stored) {
+  /**
+   * What the decisions rest on.
+   *
+   * @param flows the projections of those that have begun; the other flows must have none
+   * @param data the merged data that was not read
+   */
+  public record Expected(
+      Collection<Projection> flows, Collection<FlowType> types, Map<FlowId, String> data) {}
+
+  SqlArrivals(Transaction tx, FlowTypeTable.Lookup types, RecentFlows recent, List<Event> page) {
     this.tx = tx;
     this.types = types;
-    this.stored = stored;
+    this.recent = recent;
+    Map<FlowId, Long> firstSeqs = new HashMap<>();
+    page.forEach(event -> firstSeqs.putIfAbsent(event.flowId(), event.seq()));
+    List<FlowId> unknown = new ArrayList<>();
+    firstSeqs.forEach((id, seq) -> {
+      var flow = recent.find(id);
+      flow.ifPresent(each -> stored.put(id, each.projection()));
+      flow.flatMap(RecentFlows.Flow::data).ifPresent(data -> storedData.put(id, data));
+      // A first event is taken to be new only while pages are ordinary. During a reread, every
+      // page would fail the caller's check.
+      if (flow.isEmpty() && (seq > 1 || recent.isEmpty())) {
+        unknown.add(id);
+      }
+    });
+    stored.putAll(ProjectionTable.findAll(tx, unknown));
   }
 
-  /** Returns whether {@link #write} will apply an event that was just accepted. */
-  public boolean offer(Event event, InboxEntry entry) {
+  /**
+   * Returns whether {@link #write} can apply the page's next event.
+   *
+   * @param sent the producer's history of the flow after it
+   */
+  public boolean offer(Event event, History sent) {
     var id = event.flowId();
     var flow = moved.getOrDefault(id, start(id));
     if (event.seq() != flow.nextSeq()
-        || event.kind().isReserved()
         || flow.standing().equals(FlowType.UNKNOWN_STATE)
-        || !(flow.decide(Optional.of(event), /* hasLater= */ false, Set.of(), types::of)
+        || !(flow.decide(Optional.of(event), /* hasLater= */ false, Set.of(), this::typeOf)
             instanceof StepOutcome.Applied step)
+        || step.moved().history().contradicts(sent)
         || !fitsBudget(event)) {
       return false;
     }
     moved.put(id, step.moved());
     events.computeIfAbsent(id, ignored -> new ArrayList<>()).add(event);
-    entries.add(entry);
     steps.add(step);
     return true;
   }
 
+  public Expected expected() {
+    var byName =
+        kinds.values().stream().collect(toMap(FlowType::digest, type -> type, (a, _) -> a));
+    return new Expected(stored.values(), byName.values(), storedData);
+  }
+
   /** Writes the projections and effects. The caller announces the round once it has committed. */
-  public ApplyEvent.Round write(Instant now) {
-    if (!steps.isEmpty()) {
-      ProjectionTable.move(
-          tx, moved.values().stream().collect(toMap(to -> start(to.flowId()), to -> to)));
-      events.values().forEach(ofFlow -> SqlApplier.keepTyped(tx, ofFlow, types));
-      SqlApplier.keepEffects(tx, steps, now);
-    }
+  public ApplyEvent.Round write(List<InboxEntry> entries, Instant now) {
+    ProjectionTable.move(
+        tx, moved.values().stream().collect(toMap(to -> start(to.flowId()), to -> to)));
+    events.forEach((id, ofFlow) ->
+        SqlApplier.keepTyped(tx, ofFlow, types, Optional.ofNullable(storedData.get(id)))
+            .ifPresent(data -> mergedData.put(id, data)));
+    SqlApplier.keepEffects(tx, steps, now);
     var runs =
         events.values().stream().map(ofFlow -> new ApplyRun(ofFlow.size(), new StepOutcome.Idle()));
     return new ApplyEvent.Round(now, runs.toList(), entries, List.of(), 0);
@@ -82,19 +121,38 @@ public final class SqlArrivals {
     return steps.stream().map(StepOutcome.Applied::effect).toList();
   }
 
+  /** Remembers what was written, for the next page. */
+  public void committed() {
+    moved.forEach((id, flow) -> recent.put(flow, Optional.ofNullable(mergedData.get(id))));
+    kinds.forEach((kind, type) -> recent.usedKinds.put(kind, type.digest()));
+  }
+
   private Projection start(FlowId flow) {
     return stored.getOrDefault(flow, Projection.unknown(flow));
   }
 
+  private Optional<FlowType> typeOf(Kind kind) {
+    if (!kinds.containsKey(kind) && recent.usedKinds.containsKey(kind)) {
+      types.putUsed(kind, recent.usedKinds.get(kind));
+    }
+    var type = types.of(kind).filter(ignored -> kind.type().isPresent());
+    type.ifPresent(each -> kinds.put(kind, each));
+    return type;
+  }
+
   /** A page limits its events, but not the merged data that they make the transaction rewrite. */
   private boolean fitsBudget(Event event) {
-    if (moved.containsKey(event.flowId()) || !types.of(event.kind()).orElseThrow().merges()) {
+    var id = event.flowId();
+    if (moved.containsKey(id)
+        || !stored.containsKey(id)
+        || storedData.containsKey(id)
+        || !types.of(event.kind()).orElseThrow().merges()) {
       return true;
     }
-    if (mergedSizes == null) {
-      mergedSizes = ProjectionDataTable.sizes(tx, stored.values());
+    if (dataSizes == null) {
+      dataSizes = ProjectionDataTable.sizes(tx, stored.values());
     }
-    mergedData.spend(mergedSizes.getOrDefault(event.flowId(), 0L));
-    return !mergedData.isExceeded();
+    dataBudget.spend(dataSizes.getOrDefault(id, 0L));
+    return !dataBudget.isExceeded();
   }
 }

@@ -35,7 +35,7 @@ public final class HistoryRule {
   public static Verdict check(Event event, History sent, FlowEnd end, Optional<Base> base) {
     boolean isNew = event.seq() > end.seq();
     var next = isNew ? end.then(event) : end;
-    if (isNew && differ(next.history(), sent)) {
+    if (isNew && next.history().contradicts(sent)) {
       return new Diverged();
     }
     // Of the seqs that it has passed, the inbox knows the hash only at the base and at the end.
@@ -43,10 +43,6 @@ public final class HistoryRule {
         base.filter(stored -> stored.seq() == event.seq())
             .map(Base::history)
             .orElse(end.seq() == event.seq() ? end.history() : History.UNKNOWN);
-    return differ(own, sent) ? new SeqReused(next) : new Consistent(next);
-  }
-
-  private static boolean differ(History own, History sent) {
-    return own.digest().isPresent() && sent.digest().isPresent() && !own.equals(sent);
+    return own.contradicts(sent) ? new SeqReused(next) : new Consistent(next);
   }
 }

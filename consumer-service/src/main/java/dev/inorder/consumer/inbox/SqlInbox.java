@@ -37,7 +37,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
-import java.util.function.BiPredicate;
 import java.util.function.ToLongBiFunction;
 
 /**
@@ -72,7 +71,7 @@ public record SqlInbox(
   @Override
   public List<ReceiveOutcome> receive(
       List<Event> events, Map<EventId, EventContext> contexts, Provenance from) {
-    return database.write(tx -> receive(tx, events, contexts, from, Optional.empty()));
+    return database.write(tx -> receive(tx, events, contexts, from, /* isInOrder= */ false));
   }
 
   /**
@@ -80,28 +79,16 @@ public record SqlInbox(
    * flow, because the reader will fetch them again from that seq.
    */
   public List<ReceiveOutcome> receiveInOrder(
-      Transaction tx,
-      List<Event> events,
-      Map<EventId, EventContext> contexts,
-      Provenance from,
-      InOrder page) {
-    return receive(tx, events, contexts, from, Optional.of(page));
+      Transaction tx, List<Event> events, Map<EventId, EventContext> contexts, Provenance from) {
+    return receive(tx, events, contexts, from, /* isInOrder= */ true);
   }
-
-  /**
-   * What the caller of {@link #receiveInOrder} contributes.
-   *
-   * @param areNew whether it has seen that no stored event has one of the IDs or seqs
-   * @param applies says of each accepted event whether it applies it in this transaction
-   */
-  public record InOrder(boolean areNew, BiPredicate<Event, InboxEntry> applies) {}
 
   private List<ReceiveOutcome> receive(
       Transaction tx,
       List<Event> events,
       Map<EventId, EventContext> contexts,
       Provenance from,
-      Optional<InOrder> inOrder) {
+      boolean isInOrder) {
     tx.reusePlans();
     boolean isSourceKnown = SourceTable.require(tx, from.source());
     var delivery =
@@ -111,7 +98,7 @@ public record SqlInbox(
         };
     var now = clock.instant();
     SqlUnreachableEvents.evict(tx, events, now);
-    var batch = new SqlReceiveBatch(tx, events, inOrder.filter(InOrder::areNew).isPresent());
+    var batch = new SqlReceiveBatch(tx, events);
     List<ReceiveOutcome> outcomes = new ArrayList<>();
     Set<FlowId> stopped = new HashSet<>();
     long waiting = countWaiting.applyAsLong(tx, events.size());
@@ -125,11 +112,9 @@ public record SqlInbox(
                   capacity(tx, batch, event.flowId(), waiting),
                   () -> delivery.isSeqReused(event, context));
       if (outcome instanceof Accepted) {
-        var entry = SqlReceiveBatch.pending(event, context, now);
-        boolean isApplied = inOrder.filter(page -> page.applies.test(event, entry)).isPresent();
-        batch.add(isApplied ? entry.applied() : entry);
-        waiting += isApplied ? 0 : 1;
-      } else if (inOrder.isPresent() && !outcome.isStored()) {
+        batch.add(InboxEntry.pending(event, context, now));
+        waiting++;
+      } else if (isInOrder && !outcome.isStored()) {
         stopped.add(event.flowId());
       }
       outcomes.add(outcome);

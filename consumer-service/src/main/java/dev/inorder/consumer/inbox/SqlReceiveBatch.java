@@ -1,6 +1,5 @@
 package dev.inorder.consumer.inbox;
 
-import dev.inorder.consumer.model.EventContext;
 import dev.inorder.consumer.model.FlowSeq;
 import dev.inorder.consumer.model.InboxEntry;
 import dev.inorder.consumer.model.Projection;
@@ -18,7 +17,6 @@ import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.TextArray;
 import dev.inorder.storage.Transaction;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -54,10 +52,10 @@ final class SqlReceiveBatch {
   private final Map<FlowId, Projection> projections = new HashMap<>();
   private Map<FlowId, Long> waiting = Map.of();
 
-  SqlReceiveBatch(Transaction tx, List<Event> came, boolean areNew) {
+  SqlReceiveBatch(Transaction tx, List<Event> came) {
     this.tx = tx;
     flows = came.stream().map(Event::flowId).distinct().toList();
-    if (!areNew && (tx.dialect() == Dialect.SQLITE || mayBeKnown(tx, came))) {
+    if (tx.dialect() == Dialect.SQLITE || mayBeKnown(tx, came)) {
       for (var entry : InboxTable.findAll(tx, came.stream().map(Event::eventId).toList())) {
         events.put(entry.header().eventId(), entry);
       }
@@ -113,29 +111,12 @@ final class SqlReceiveBatch {
     return waiting.getOrDefault(flow, 0L) + addedOfFlow.getOrDefault(flow, 0L);
   }
 
-  /** The row of an event that is accepted from now on. */
-  static InboxEntry pending(Event event, EventContext context, Instant now) {
-    return new InboxEntry(
-        0,
-        event.eventId(),
-        event.flowId(),
-        event.seq(),
-        event.body(),
-        context,
-        InboxState.PENDING,
-        Optional.empty(),
-        Optional.of(now),
-        false);
-  }
-
   /** Adds a row, so that a duplicate later in the same batch is recognised. */
   void add(InboxEntry entry) {
     events.put(entry.eventId(), new SqlLazyEntry(entry));
     holders.put(new FlowSeq(entry.flowId(), entry.seq()), entry.eventId());
     added.add(entry);
-    if (entry.state() != InboxState.APPLIED) {
-      addedOfFlow.merge(entry.flowId(), 1L, Long::sum);
-    }
+    addedOfFlow.merge(entry.flowId(), 1L, Long::sum);
   }
 
   /** The events that were accepted and are yet to be written. */

@@ -1,6 +1,7 @@
 package dev.inorder.consumer.model;
 
 import dev.inorder.event.Digest;
+import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.InboxState;
@@ -32,6 +33,20 @@ public record InboxEntry(
     Optional<Instant> receivedAt,
     boolean isVoided)
     implements StoredBody {
+  /** The row of an event that is accepted from now on. */
+  public static InboxEntry pending(Event event, EventContext context, Instant now) {
+    return new InboxEntry(
+        0,
+        event.eventId(),
+        event.flowId(),
+        event.seq(),
+        event.body(),
+        context,
+        InboxState.PENDING,
+        Optional.empty(),
+        Optional.of(now),
+        false);
+  }
 
   public InboxEntry voided() {
     return new InboxEntry(

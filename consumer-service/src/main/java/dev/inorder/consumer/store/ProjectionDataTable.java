@@ -49,19 +49,25 @@ ON CONFLICT (flow_id) DO UPDATE SET data = excluded.data\
     tx.defer(PUT, flow.value(), Optional.empty());
   }
 
-  /** Merges the payloads of a flow's next events. One flow's data is in memory at a time. */
-  public static void merge(Transaction tx, List<Event> events) {
-    var first = events.getFirst();
+  /**
+   * Merges the payloads of a flow's next events, and returns the result unless that is incomplete.
+   *
+   * @param known the stored data, if the caller has it
+   */
+  public static Optional<String> merge(Transaction tx, List<Event> events, Optional<String> known) {
+    var flow = events.getFirst().flowId().value();
     var before =
-        first.seq() == 1
+        events.getFirst().seq() == 1
             ? Optional.of("{}")
-            : tx.find(FIND, row -> row.optionalText(1), first.flowId().value())
-                .orElse(Optional.of("{}"));
-    before
+            : known.or(
+                () -> tx.find(FIND, row -> row.optionalText(1), flow).orElse(Optional.of("{}")));
+    return before
         .flatMap(MergedData::ofStored)
-        .ifPresent(merged -> {
+        .flatMap(merged -> {
           events.forEach(merged::add);
-          tx.changeOne(PUT, first.flowId().value(), merged.text());
+          var text = merged.text();
+          tx.defer(PUT, flow, text);
+          return text;
         });
   }
 }

@@ -5,31 +5,37 @@ import dev.inorder.consumer.model.ParkedFlow;
 import dev.inorder.consumer.model.ReceiveOutcome;
 import dev.inorder.consumer.store.BaseTable;
 import dev.inorder.consumer.store.ParkedTable;
+import dev.inorder.consumer.store.ProjectionTable;
+import dev.inorder.consumer.store.SqlUnappliedEvents;
 import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.event.FlowId;
+import dev.inorder.storage.Row;
 import dev.inorder.storage.Sql;
 import dev.inorder.storage.Transaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
-/**
- * Writes what {@link PageRule} decides on one page.
- *
- * @param shortcut present if events are applied in this transaction where possible
- */
-record SqlPageIntake(
-    Transaction tx, SqlInbox inbox, SqlFlowEnds ends, Optional<SqlApplyOnArrival> shortcut) {
+/** The general path of a page: it writes what {@link PageRule} decides, and applies nothing. */
+record SqlPageIntake(Transaction tx, SqlInbox inbox, SqlFlowEnds ends) {
+  /** The rows have the columns of a projection, and a last one that says what they are. */
+  private static final Sql STORED =
+      SqlUnappliedEvents.onPending(
+          """
+          SELECT flow_id, last_seq, state, amount, history, type, 'projection' AS found FROM projection WHERE flow_id IN (?1)
+          UNION ALL SELECT flow_id, 0, NULL, 0, NULL, NULL, 'parked' FROM parked WHERE flow_id IN (?1)
+          UNION ALL SELECT flow_id, seq, NULL, 0, NULL, NULL, 'acknowledged' FROM act WHERE flow_id IN (?1) AND act = 'acknowledge'
+          UNION ALL SELECT value, 0, NULL, 0, NULL, NULL, 'unapplied' FROM json_each(?1)
+            WHERE (SELECT seq FROM %1$s WHERE state <> 'applied' AND flow_id = value ORDER BY seq DESC LIMIT 1) > 0\
+          """);
+
   private static final Sql START =
       new Sql(
           "INSERT INTO flow_start (flow_id, seq) VALUES (?, ?) ON CONFLICT DO NOTHING",
           "INSERT INTO flow_start (flow_id, seq) SELECT * FROM unnest(?1::text[], ?2::bigint[]) ON CONFLICT DO NOTHING");
 
-  /** Asking for the result before the commit would cost a round trip. */
-  Supplier<StoredPage> store(
-      List<ParkedFlow> requested, Feed.Page page, StoredFlows stored, Definition.From from) {
-    var now = inbox.clock().instant();
-    var rule = new PageRule(page, requested, stored, now);
+  StoredPage store(List<ParkedFlow> requested, Feed.Page page, Definition.From from) {
+    var rule = new PageRule(page, requested, stored(page), inbox.clock().instant());
     var repeated = rule.repeatedFlows();
     var plan =
         rule.plan(
@@ -37,38 +43,39 @@ record SqlPageIntake(
     var events = plan.events();
     var contexts = plan.contexts();
     var provenance = plan.provenance();
-    var voided = provenance.voided().keySet();
-    var arrivals =
-        shortcut
-            .filter(ignored -> !events.isEmpty())
-            .map(each -> each.applier().arrivals(tx, stored.projections, stored.usedKinds));
-    var inOrder =
-        new SqlInbox.InOrder(
-            // A page is retried without the shortcut after a failure, which a damaged projection
-            // may have caused. Each seq is then looked up instead of trusting the projection.
-            shortcut.isPresent() && stored.areNew(events),
-            (event, entry) ->
-                arrivals.isPresent()
-                    && stored.isIdle(event.flowId())
-                    && (voided.isEmpty() || !voided.contains(event))
-                    && arrivals.get().offer(event, entry));
     List<ReceiveOutcome> outcomes =
-        events.isEmpty()
-            ? List.of()
-            : inbox.receiveInOrder(tx, events, contexts, provenance, inOrder);
-    var applied = arrivals.map(each -> shortcut.orElseThrow().write(tx, each, now));
+        events.isEmpty() ? List.of() : inbox.receiveInOrder(tx, events, contexts, provenance);
     var caughtUp = rule.finish(plan, outcomes);
     tx.changeEach(
         START, plan.starts().stream().map(at -> List.of(at.flow().value(), at.seq())).toList());
     ParkedTable.put(tx, plan.parked().values());
     ParkedTable.remove(tx, caughtUp);
-    return () ->
-        new StoredPage(
-            outcomes.stream().filter(ReceiveOutcome::isStored).toList(),
-            contexts,
-            voided,
-            plan.parked().values().stream().filter(ParkedFlow::hasJustStalled).toList(),
-            plan.ends(),
-            applied.map(Supplier::get));
+    return new StoredPage(
+        outcomes.stream().filter(ReceiveOutcome::isStored).toList(),
+        contexts,
+        provenance.voided().keySet(),
+        plan.parked().values().stream().filter(ParkedFlow::hasJustStalled).toList(),
+        plan.ends(),
+        Optional.empty());
+  }
+
+  private StoredFlows stored(Feed.Page page) {
+    var stored = new StoredFlows();
+    var flows = page.entries().stream().map(entry -> entry.flow().value()).distinct().toList();
+    if (!flows.isEmpty()) {
+      var _ = tx.list(STORED.in(tx), row -> add(stored, row), flows);
+    }
+    return stored;
+  }
+
+  private static boolean add(StoredFlows to, Row row) {
+    var flow = new FlowId(row.text("flow_id"));
+    switch (row.text("found")) {
+      case "projection" -> to.projections.put(flow, ProjectionTable.projection(row));
+      case "parked" -> to.parked.add(flow);
+      case "unapplied" -> to.unapplied.add(flow);
+      default -> to.acknowledged.merge(flow, row.integer("last_seq"), Math::max);
+    }
+    return true;
   }
 }

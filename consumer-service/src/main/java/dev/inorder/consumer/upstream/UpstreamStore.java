@@ -1,6 +1,5 @@
 package dev.inorder.consumer.upstream;
 
-import dev.inorder.consumer.apply.ApplyEvent;
 import dev.inorder.consumer.continuity.KindChangeTable;
 import dev.inorder.consumer.inbox.SqlInbox;
 import dev.inorder.consumer.model.ParkedFlow;
@@ -10,15 +9,12 @@ import dev.inorder.consumer.store.OperatorActionTable;
 import dev.inorder.consumer.store.ParkedTable;
 import dev.inorder.consumer.store.SourceTable;
 import dev.inorder.consumer.subscription.definition.Definition;
-import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.SourceId;
 import dev.inorder.flowtypes.BehindFlow;
 import dev.inorder.flowtypes.FeedLimits;
-import dev.inorder.kit.database.CommitUnknown;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Row;
-import dev.inorder.storage.Sql;
 import dev.inorder.storage.Transaction;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -29,8 +25,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Stores a fetched page in the inbox and moves the cursor, in one transaction. It also applies and
- * queues each event that is simply its flow's next (decision 0046).
+ * Stores a fetched page in the inbox and moves the cursor, in one transaction. It tries {@link
+ * SqlFastPage} first, and leaves every other page to {@link SqlPageIntake}.
  */
 public final class UpstreamStore {
   /** This also says which further queries would find nothing, which spares an idle reader them. */
@@ -44,26 +40,6 @@ public final class UpstreamStore {
       """
           .formatted(KindChangeTable.LATEST);
 
-  /**
-   * While any long transaction is open, PostgreSQL keeps a dead version of this row for each page.
-   * Reading the index backwards finds the live one without visiting them all.
-   */
-  private static final Sql MOVE =
-      Sql.on(
-          """
-          UPDATE upstream SET cursor = ?1, version = version + 1, from_now = coalesce(from_now, ?2), lag = ?3,
-            reported = CASE WHEN ?4 < 0 THEN reported ELSE ?4 END,
-            erasure_cursor = CASE WHEN ?7 = 1 OR (?8 = 1 AND erasure_cursor = cursor) THEN ?1 ELSE '' END
-          WHERE cursor = ?5 AND version = ?6%s\
-          """,
-          "", " AND ctid = (SELECT ctid FROM upstream ORDER BY one DESC LIMIT 1)");
-
-  /**
-   * Applying on arrival, the shortcut, may fail after waiting seconds for a lock. It is then left
-   * out for this long, so that not every page waits.
-   */
-  private static final Duration WITHOUT_SHORTCUT = Duration.ofMinutes(1);
-
   /** An operator's action or a failing handler is reported this much later at most. */
   private static final Duration STATE_TRUSTED = Duration.ofMillis(250);
 
@@ -73,13 +49,12 @@ public final class UpstreamStore {
   private final Supplier<List<UnhandledEvent>> unhandled;
   private final String identity;
   private final String place;
-  private final Optional<SqlApplyOnArrival> shortcut;
+  private final Optional<SqlFastPage> fast;
 
   /** The state after the last page, if only the cursor has changed. */
   private Optional<InboxSnapshot> next = Optional.empty();
 
   private long readAt;
-  private long shortcutFrom = System.nanoTime();
   private final SqlFlowEnds ends = new SqlFlowEnds();
 
   /**
@@ -87,14 +62,14 @@ public final class UpstreamStore {
    *
    * @param place its schema or file, for messages
    * @param unhandled finds the flows that a subscription is not handling
-   * @param shortcut empty if {@code CONSUMER_APPLY} is manual
+   * @param fast empty if {@code CONSUMER_APPLY} is manual
    */
   public UpstreamStore(
       SqlInbox inbox,
       String place,
       Supplier<List<UnhandledEvent>> unhandled,
-      Optional<SqlApplyOnArrival> shortcut) {
-    this.shortcut = shortcut;
+      Optional<SqlFastPage> fast) {
+    this.fast = fast;
     this.database = inbox.database();
     this.inbox = inbox;
     this.clock = inbox.clock();
@@ -171,72 +146,35 @@ public final class UpstreamStore {
    * has changed the state since.
    */
   public Optional<StoredPage> keep(Feed.Fetch request, Feed.Page page, Definition.From from) {
-    if (shortcut.isEmpty() || page.entries().isEmpty() || System.nanoTime() - shortcutFrom < 0) {
-      return store(request, page, from, Optional.empty());
-    }
-    try {
-      return store(request, page, from, shortcut.map(SqlApplyOnArrival::forPage));
-    } catch (CommitUnknown e) {
-      throw e;
-    } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-      // One flow must not stop the cursor. The apply loop isolates it.
-      var kept = store(request, page, from, Optional.empty());
-      shortcutFrom = System.nanoTime() + WITHOUT_SHORTCUT.toNanos();
-      shortcut.get().failures().accept(e);
-      return kept;
-    }
-  }
-
-  private Optional<StoredPage> store(
-      Feed.Fetch request, Feed.Page page, Definition.From from, Optional<SqlApplyOnArrival> taken) {
     var state = request.state();
+    var move = new SqlCursorMove(state, page, from);
     ends.continueAt(state.version());
-    var written =
-        database.write(tx -> {
-          tx.reusePlans();
-          var survey = SqlPageSurvey.later(tx, page.entries());
-          if (!moveCursor(tx, state, page, from)) {
-            return Optional.<Supplier<StoredPage>>empty();
-          }
-          if (!state.source().equals(Optional.of(page.source()))) {
-            OriginStore.settle(tx, page.source(), clock.instant());
-            SourceTable.require(tx, Optional.of(page.source()));
-          }
-          return Optional.of(
-              new SqlPageIntake(tx, inbox, ends, taken)
-                  .store(request.flows(), page, survey.get(), state.from().orElse(from)));
-        });
-    var stored = written.map(Supplier::get);
+    var stored =
+        fast.filter(ignored -> request.flows().isEmpty())
+            .flatMap(path -> path.store(move))
+            .or(() -> database.write(tx -> store(tx, move, request.flows())));
     stored.ifPresent(each -> ends.remember(state.version() + 1, each.ends()));
     next =
         stored
             .flatMap(StoredPage::applied)
-            .filter(applied -> applied.round().applied().size() == page.entries().size())
             .filter(ignored -> !page.hasForgotten() && !page.coversStoredTypes())
             .flatMap(ignored -> state.movedTo(page.cursor()));
     return stored;
   }
 
-  /** A producer that was restored, or has forgotten this reader, hears of every action again. */
-  private static boolean moveCursor(
-      Transaction tx, InboxSnapshot state, Feed.Page page, Definition.From from) {
-    long reported =
-        page.hasForgotten()
-            ? 0
-            : state.actions().isEmpty() ? -1 : state.actions().getLast().position();
-    // A producer that does not know the reader's dropped types has left out their erasures.
-    boolean keepsPastTypes = !page.isFromRelease03() && !page.hasForgotten();
-    return tx.change(
-            MOVE.in(tx),
-            page.cursor(),
-            from == Definition.From.NOW,
-            page.lag(),
-            reported,
-            state.cursor(),
-            state.version(),
-            page.coversStoredTypes(),
-            keepsPastTypes)
-        == 1;
+  private Optional<StoredPage> store(
+      Transaction tx, SqlCursorMove move, List<ParkedFlow> requested) {
+    tx.reusePlans();
+    if (!move.write(tx)) {
+      return Optional.empty();
+    }
+    var page = move.page();
+    if (!move.isFromKnownSource()) {
+      OriginStore.settle(tx, page.source(), clock.instant());
+      SourceTable.require(tx, Optional.of(page.source()));
+    }
+    var from = move.state().from().orElse(move.from());
+    return Optional.of(new SqlPageIntake(tx, inbox, ends).store(requested, page, from));
   }
 
   /** The flows to report on: as many as fit after an ID, and some others by name. */
@@ -259,7 +197,4 @@ public final class UpstreamStore {
       return after.isEmpty() && through.isEmpty();
     }
   }
-
-  /** What was applied and queued together with a page. */
-  public record AppliedOnArrival(ApplyEvent.Round round, List<QueueStore.CaughtUp> caughtUp) {}
 }

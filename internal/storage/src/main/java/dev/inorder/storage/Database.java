@@ -29,6 +29,19 @@ public interface Database extends AutoCloseable {
   }
 
   /**
+   * Tries a write for which the caller has a slower alternative. If the work only defers its
+   * statements, PostgreSQL gets them and the commit in one round trip.
+   *
+   * @param work returns nothing only if it has written nothing
+   * @return nothing if the work did, if a {@linkplain Transaction#guard guard} failed, or after a
+   *     conflict or a lost connection. In the last case it may have committed, so the alternative
+   *     must decide by what is stored
+   */
+  default <T> Optional<T> tryWrite(Function<Transaction, Optional<T>> work) {
+    return write(work);
+  }
+
+  /**
    * Does the work on one consistent state and returns what it returned.
    *
    * @throws StorageUnavailable if the storage cannot be read

@@ -1,5 +1,7 @@
 package dev.inorder.storage;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -19,6 +21,11 @@ public enum Dialect {
   private static final Pattern JSON_VALID = Pattern.compile("json_valid\\(([\\w.]+)\\)");
 
   private static final Pattern ARRAY = Pattern.compile("(\\?\\d*)(::\\w+\\[])");
+
+  /** The text that a failed guard casts, for whoever reads the server's log. */
+  public static final String GUARD_FAILED = "harmless: Inorder continues on its general path";
+
+  private static final Map<String, String> GUARDS = new ConcurrentHashMap<>();
 
   private final String inList;
   private final String jsonValid;
@@ -49,6 +56,15 @@ public enum Dialect {
     return with
         + " SELECT CAST('unexpected row count ' || count(*) AS integer) FROM changed HAVING count(*) <> ?"
         + parameter;
+  }
+
+  /** Makes an UPDATE fail unless it changes a row, in the same way. */
+  static String requireRow(String update) {
+    return GUARDS.computeIfAbsent(
+        update,
+        ignored ->
+            "WITH changed AS (%s RETURNING 1) SELECT CAST(CASE count(*) WHEN 0 THEN '%s' END AS integer) FROM changed"
+                .formatted(update, GUARD_FAILED));
   }
 
   /** A name as a PostgreSQL identifier, of which no character can be taken for a parameter. */

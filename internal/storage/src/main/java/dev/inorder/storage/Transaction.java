@@ -40,6 +40,19 @@ public interface Transaction extends Snapshot {
     }
   }
 
+  /**
+   * Runs an UPDATE that must change one row for the work of {@link Database#tryWrite} to go on, and
+   * returns false if it is known to have changed none. PostgreSQL's statement is deferred, so there
+   * the transaction fails instead.
+   */
+  default boolean guard(String update, Object... arguments) {
+    if (dialect() == Dialect.SQLITE) {
+      return change(update, arguments) == 1;
+    }
+    defer(Dialect.requireRow(update), arguments);
+    return true;
+  }
+
   @Override
   default void reusePlans() {
     if (dialect() == Dialect.POSTGRES) {

@@ -2,18 +2,13 @@ package dev.inorder.producer.continuity;
 
 import dev.inorder.producer.continuity.ReaderPosition.Status;
 import dev.inorder.producer.model.FeedPoint;
-import dev.inorder.producer.model.Reader;
-import dev.inorder.producer.model.TypeFilter;
 import dev.inorder.producer.store.FeedRunTable;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
-import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
 
 /**
- * Checks and issues the readers' cursors in one snapshot of the feed.
+ * Checks the readers' cursors in one snapshot of the feed.
  *
  * @param key signs the cursors
  * @param epoch the number of the current one
@@ -22,8 +17,11 @@ import java.util.function.Function;
  */
 public record SqlCursors(
     Snapshot view, String key, long epoch, long head, List<FeedRunTable.Slot> slots) {
+  /** While the result of this scalar query stays the same, so does the {@link #issuer}. */
+  public static final String VERSION = "(SELECT max(number) FROM epoch)";
+
   /** What {@link #read} needs of a query on the table {@code feed}. */
-  public static final String COLUMNS = "cursor_key, (SELECT max(number) FROM epoch) AS epoch";
+  public static final String COLUMNS = "cursor_key, " + VERSION + " AS epoch";
 
   /**
    * Up to which number the feed is still the same as in an earlier epoch. It is 0 if a restore has
@@ -42,6 +40,11 @@ public record SqlCursors(
   /** The number whose event {@link #locate} looks up for a cursor. */
   public static long furthest(String cursor) {
     return FeedCursor.parse(cursor).map(parsed -> parsed.furthest().number()).orElse(0L);
+  }
+
+  /** The result of {@link #VERSION} in this snapshot. */
+  public long version() {
+    return epoch;
   }
 
   public ReaderPosition locate(String reader, String text) {
@@ -69,42 +72,10 @@ public record SqlCursors(
         row, signed, status, shared, start, FeedRunTable.point(view, head, List.of()));
   }
 
-  /** Where a reader stands once it has stored a page that ends at a number. */
-  public ReaderPosition next(ReaderPosition from, ReaderRow row, long last, TypeFilter filter) {
-    // During a reread, the cursor still names the latest event that the reader has. A restore that
-    // loses that event would otherwise go unnoticed.
-    var furthest =
-        from.status() != Status.NEW && from.anchor().number() >= last
-            ? from.anchor()
-            : FeedRunTable.point(view, last, slots);
-    return ReaderPosition.held(
-        Optional.of(row), new FeedCursor(epoch, last, furthest, row.reader().start(), filter));
-  }
-
-  public String text(ReaderPosition position) {
-    return position.cursor().orElseThrow().text(key);
-  }
-
-  /** Whether the reader has read everything, and would get the same cursor again. */
-  public boolean isAtHead(ReaderPosition position, TypeFilter filter) {
-    return position.status() == Status.HELD
-        && position
-            .row()
-            .map(
-                row -> new FeedCursor(epoch, head, position.anchor(), row.reader().start(), filter))
-            .equals(position.cursor());
-  }
-
-  /** Whether a restore, or a deletion of the reader, may have lost what it has reported. */
-  public boolean hasForgotten(ReaderPosition position, Reader reader) {
-    return position.status() != Status.NEW
-        && position.cursor().stream()
-            .noneMatch(old -> old.epoch() == epoch && old.start().equals(reader.start()));
-  }
-
-  /** Gives the member {@code conflicts_before} for a commit time; see {@link EpochRule}. */
-  public Function<Instant, Optional<Instant>> conflictTimes() {
-    return new EpochRule(epoch, epoch > 1 ? EpochStore.all(view) : List.of())::conflictsBefore;
+  /** What issues the cursors of this snapshot, also after it has ended. */
+  public CursorIssuer issuer() {
+    return new CursorIssuer(
+        key, new EpochRule(epoch, epoch > 1 ? EpochStore.all(view) : List.of()));
   }
 
   private boolean isHeld(FeedCursor cursor) {

@@ -27,6 +27,7 @@ public final class FeedHead implements AutoCloseable {
 
   private final AtomicBoolean hasNews = new AtomicBoolean();
   private final AtomicInteger waiting = new AtomicInteger();
+  private final FeedTail tail = new FeedTail();
   private final Signal grown = new Signal();
   private final IdleBackoff polling =
       new IdleBackoff(Duration.ofMillis(20), Duration.ofMillis(500));
@@ -51,6 +52,10 @@ public final class FeedHead implements AutoCloseable {
                   }
                   failure = Optional.of(cause);
                 }));
+  }
+
+  public FeedTail tail() {
+    return tail;
   }
 
   /** Events were committed. While every reader is busy, they gather until the next poll. */
@@ -136,9 +141,13 @@ public final class FeedHead implements AutoCloseable {
     if (!isWanted()) {
       return UNTIL_WOKEN;
     }
-    boolean isExpected = hasNews.getAndSet(false);
-    long growth = (isExpected ? numbers.numberNew() : numbers.catchUp()) - head;
+    var progress = numbers.poll(hasNews.getAndSet(false));
     failure = Optional.empty();
+    tail.update(progress);
+    if (progress.hasMore()) {
+      committed();
+    }
+    long growth = progress.head() - head;
     if (growth != 0) {
       polling.reset();
       head += growth;

@@ -2,6 +2,8 @@ package dev.inorder.producer.feed;
 
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.kit.database.ByteBudget;
+import dev.inorder.kit.operations.CodePath;
+import dev.inorder.producer.continuity.CursorIssuer;
 import dev.inorder.producer.continuity.ReaderPosition;
 import dev.inorder.producer.continuity.ReaderRow;
 import dev.inorder.producer.continuity.SqlCursors;
@@ -14,17 +16,28 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Finds a reader's position in the feed, and reads the page of events after it. */
-public record FeedStore(Database database) {
+/**
+ * Finds a reader's position in the feed, and reads the page of events after it.
+ *
+ * @param served told of each page that moves a cursor
+ */
+public record FeedStore(Database database, FeedTail tail, Consumer<CodePath> served) {
+  private static final String DIGESTS =
+      "(SELECT coalesce(string_agg(type || ' ' || digest, ','), '') FROM flow_type)";
+
+  /** Changes with everything that a page depends on, apart from the reader and the events. */
+  public static final String VERSION = SqlCursors.VERSION + " || ' ' || " + DIGESTS;
+
   private static final String STATE =
       """
-      SELECT %s, %s AS head, %s AS runs, (SELECT string_agg(type || ' ' || digest, ',') FROM flow_type) AS digests,
+      SELECT %s, %s AS head, %s AS runs, %s AS digests,
         EXISTS (SELECT 1 FROM voided) OR EXISTS (SELECT 1 FROM reader_decision) AS has_voids
       FROM feed WHERE one = 1\
       """
-          .formatted(SqlCursors.COLUMNS, FeedRunTable.HEAD, FeedRunTable.RUNS);
+          .formatted(SqlCursors.COLUMNS, FeedRunTable.HEAD, FeedRunTable.RUNS, DIGESTS);
 
   private static final String DEFINITION = "SELECT definition FROM flow_type WHERE type = ?";
 
@@ -34,20 +47,31 @@ public record FeedStore(Database database) {
    * @param idle the page to send if no event comes; empty if the reader already lacks an event, a
    *     definition or a new cursor
    */
-  record Located(ReaderPosition position, Optional<FeedPage> idle) {}
+  record Located(ReaderPosition position, Optional<FeedPage> idle, Terms terms) {}
 
   /** A page, and where its reader stands once it has stored it. */
   record Read(FeedPage page, Located next) {}
 
   /**
-   * All that a fetch reads before the events.
+   * What applies to a reader's pages for as long as the {@link #VERSION} stays the same.
    *
    * @param missingTypes the name and digest of each flow type whose definition the reader lacks
    */
-  private record State(
-      SqlCursors cursors, List<Map.Entry<String, String>> missingTypes, boolean hasVoids) {
+  record Terms(String version, CursorIssuer issuer, List<Map.Entry<String, String>> missingTypes) {
+    Located at(ReaderPosition position, Fetch request, String cursor, long head) {
+      boolean isIdle =
+          request.flows().isEmpty()
+              && missingTypes.isEmpty()
+              && issuer.isAtHead(position, head, request.filter());
+      return new Located(
+          position, isIdle ? Optional.of(FeedPage.empty(cursor)) : Optional.empty(), this);
+    }
+  }
+
+  /** All that a fetch reads before the events. */
+  private record State(SqlCursors cursors, String digests, boolean hasVoids) {
     /** Also reads which outbox positions have the numbers from one to another. */
-    static State find(Snapshot view, Fetch request, long first, long last) {
+    static State find(Snapshot view, long first, long last) {
       view.reusePlans();
       Row.Reader<State> reader =
           row ->
@@ -57,27 +81,21 @@ public record FeedStore(Database database) {
                       row,
                       row.integer("head"),
                       FeedRunTable.parse(row.text("runs"), first, last)),
-                  row.optionalText("digests").map(text -> missing(text, request)).orElse(List.of()),
+                  row.text("digests"),
                   row.flag("has_voids"));
       return view.one(STATE, reader, first, last);
     }
 
-    private static List<Map.Entry<String, String>> missing(String digests, Fetch request) {
-      return Stream.of(digests.split(",", -1))
-          .sorted()
-          .map(pair -> pair.split(" ", 2))
-          .filter(
-              pair -> request.filter().matches(pair[0]) && !request.definitions().contains(pair[1]))
-          .map(pair -> Map.entry(pair[0], pair[1]))
-          .toList();
-    }
-
-    Located at(ReaderPosition position, Fetch request, String cursor) {
-      boolean isIdle =
-          request.flows().isEmpty()
-              && missingTypes.isEmpty()
-              && cursors.isAtHead(position, request.filter());
-      return new Located(position, isIdle ? Optional.of(FeedPage.empty(cursor)) : Optional.empty());
+    Terms terms(Fetch request) {
+      var missing =
+          Stream.of(digests.split(",", -1))
+              .filter(pair -> !pair.isEmpty())
+              .sorted()
+              .map(pair -> pair.split(" ", 2))
+              .filter(pair -> request.reads(pair[0]) && !request.definitions().contains(pair[1]))
+              .map(pair -> Map.entry(pair[0], pair[1]))
+              .toList();
+      return new Terms(cursors.version() + " " + digests, cursors.issuer(), missing);
     }
   }
 
@@ -85,48 +103,57 @@ public record FeedStore(Database database) {
     long furthest = SqlCursors.furthest(request.cursor());
     return database.poll(
         view -> {
-          var state = State.find(view, request, furthest, furthest);
+          var state = State.find(view, furthest, furthest);
           var position = state.cursors.locate(request.caller().name(), request.cursor());
-          return state.at(position, request, request.cursor());
+          return state.terms(request).at(position, request, request.cursor(), state.cursors.head());
         },
         ignored -> false);
   }
 
-  /**
-   * Reads the next events, or those of the request's flows. Events follow only once the reader has
-   * every definition, because it could not apply them.
-   */
-  Read read(Fetch request, ReaderPosition from, ReaderRow row, Reader.Contact contact) {
+  /** Reads the next events, or those of the request's flows. */
+  Read read(Fetch request, Located from, ReaderRow row, Reader.Contact contact) {
+    var fast = tail.read(request, from, row, contact);
+    var read =
+        fast.orElseGet(
+            () -> database.read(view -> read(view, request, from.position, row, contact)));
+    if (!read.page.cursor().equals(request.cursor())) {
+      served.accept(fast.isPresent() ? CodePath.FAST : CodePath.GENERAL);
+    }
+    return read;
+  }
+
+  /** Events follow only once the reader has every definition, because it could not apply them. */
+  private static Read read(
+      Snapshot view, Fetch request, ReaderPosition from, ReaderRow row, Reader.Contact contact) {
     long after = contact.fetched();
-    return database.read(view -> {
-      var state = State.find(view, request, after, after + request.limit());
-      var cursors = state.cursors;
-      var events =
-          new SqlFeedEvents(view, request, row.name(), contact.pastTypes(), state.hasVoids);
-      FeedRunTable.require(view, from.anchor(), cursors.slots());
-      var definitions = definitions(view, state.missingTypes);
-      long last = after;
-      if (definitions.size() == state.missingTypes.size()) {
-        request.flows().forEach((flow, seq) -> events.addFlow(flow, seq, after));
-        if (request.flows().isEmpty()) {
-          last =
-              events.addAfter(
-                  after, FeedRunTable.following(view, after, request.limit(), cursors.slots()));
-        }
+    var state = State.find(view, after, after + request.limit());
+    var slots = state.cursors.slots();
+    var terms = state.terms(request);
+    var events = new SqlFeedEvents(view, request, row.name(), contact.pastTypes(), state.hasVoids);
+    FeedRunTable.require(view, from.anchor(), slots);
+    var definitions = definitions(view, terms.missingTypes);
+    long last = after;
+    if (definitions.size() == terms.missingTypes.size()) {
+      request.flows().forEach((flow, seq) -> events.addFlow(flow, seq, after));
+      if (request.flows().isEmpty()) {
+        last = events.addAfter(after, FeedRunTable.following(view, after, request.limit(), slots));
       }
-      var next = cursors.next(from, row, last, request.filter());
-      var page =
-          new FeedPage(
-              cursors.text(next),
-              Math.max(0, cursors.head() - last),
-              cursors.hasForgotten(from, row.reader()),
-              definitions,
-              events.entries(),
-              events.erasures(),
-              events.ends(),
-              cursors.conflictTimes());
-      return new Read(page, state.at(next, request, page.cursor()));
-    });
+    }
+    var issuer = terms.issuer;
+    var next =
+        issuer.next(
+            from, row, last, number -> FeedRunTable.point(view, number, slots), request.filter());
+    var page =
+        new FeedPage(
+            issuer.text(next),
+            Math.max(0, state.cursors.head() - last),
+            issuer.hasForgotten(from, row.reader()),
+            definitions,
+            events.entries(),
+            events.erasures(),
+            events.ends(),
+            issuer::conflictsBefore);
+    return new Read(page, terms.at(next, request, page.cursor(), state.cursors.head()));
   }
 
   private static List<FeedPage.Definition> definitions(

@@ -52,6 +52,18 @@ record Fetch(
         .union(permitted.isEmpty() ? filter : filter.union(TypeFilter.of(permitted)));
   }
 
+  /**
+   * Whether it gets the events of a type. The built-in flow, whose name is empty, has no readers.
+   */
+  boolean reads(String type) {
+    return !type.isEmpty() && filter.matches(type);
+  }
+
+  /** Whether it has dropped a type, and so gets only the erasures among its events. */
+  boolean readsOnlyErasures(String type, TypeFilter pastTypes) {
+    return !type.isEmpty() && pastTypes.matches(type) && !reads(type);
+  }
+
   /** Whether it names stored types, and gets the erasures of all of them from now on. */
   boolean coversStoredTypes(TypeFilter pastTypes) {
     return !storedTypes.isEmpty() && hasStoredOnly(pastTypes);

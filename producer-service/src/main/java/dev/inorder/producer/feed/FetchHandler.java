@@ -119,7 +119,7 @@ public record FetchHandler(
       return new FetchOutcome.Served(idle.get(), false, row, receipt, coversStored);
     }
     long seenBeforeRead = head.seen();
-    var read = feed.read(request, position, row, contact);
+    var read = feed.read(request, lookup.located, row, contact);
     // Once its progress is due, this fetch may have written the reader's row. The next fetch must
     // then read that row again, instead of finding the old one in the cache.
     if (System.nanoTime() - recordAt < 0) {

@@ -2,15 +2,9 @@ package dev.inorder.producer.feed;
 
 import static java.util.Comparator.comparingLong;
 
-import dev.inorder.event.Base;
-import dev.inorder.event.DeliveredEvent;
-import dev.inorder.event.Digest;
-import dev.inorder.event.Event;
-import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Signature;
 import dev.inorder.event.StoredBody;
-import dev.inorder.event.TraceParent;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.flowtypes.retention.ErasureTable;
 import dev.inorder.producer.model.Flow;
@@ -18,10 +12,8 @@ import dev.inorder.producer.model.TypeFilter;
 import dev.inorder.producer.store.FeedRunTable;
 import dev.inorder.producer.store.FlowBaseTable;
 import dev.inorder.producer.store.FlowTable;
-import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Sql;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -77,11 +69,11 @@ final class SqlFeedEvents {
   private final String reader;
   private final TypeFilter pastTypes;
   private final boolean hasVoids;
-  private final List<EventRow> taken = new ArrayList<>();
+  private final List<FeedRow> taken = new ArrayList<>();
   private final Map<FlowId, Long> ends = new LinkedHashMap<>();
 
   /** The rows of types that the reader no longer reads. It gets only the erasures among them. */
-  private final List<EventRow> ofPastTypes = new ArrayList<>();
+  private final List<FeedRow> ofPastTypes = new ArrayList<>();
 
   private long bytes;
 
@@ -95,56 +87,6 @@ final class SqlFeedEvents {
   }
 
   /**
-   * A row as it is, since any column may be damaged.
-   *
-   * @param type an empty text for the built-in flow; absent if the row names no flow
-   */
-  private record EventRow(
-      long position,
-      String event,
-      String flow,
-      long seq,
-      long bytes,
-      Optional<String> body,
-      Optional<String> history,
-      Optional<Instant> committedAt,
-      Optional<String> trace,
-      Optional<String> type) {
-    static EventRow of(FlowBaseTable.NumberedBase stored) {
-      var base = stored.base();
-      var event = base.event();
-      return new EventRow(
-          stored.position(),
-          event.eventId().value(),
-          base.flowId().value(),
-          base.seq(),
-          event.bytes(),
-          Optional.of(event.body()),
-          base.history().digest(),
-          Optional.empty(),
-          Optional.empty(),
-          base.type());
-    }
-
-    static EventRow read(Row row) {
-      return new EventRow(
-          row.integer("position"),
-          row.text("event_id"),
-          row.text("flow_id"),
-          row.integer("seq"),
-          row.integer("bytes"),
-          row.optionalText("body"),
-          row.optionalText("history"),
-          row.time("committed_at"),
-          row.optionalText("traceparent"),
-          row.optionalText("type"));
-    }
-  }
-
-  private record Framed(EventId eventId, FlowId flowId, long seq, String body)
-      implements StoredBody {}
-
-  /**
    * Adds the feed's events and bases after a number, and returns the last number that is covered.
    */
   long addAfter(long after, List<FeedRunTable.Slot> slots) {
@@ -155,15 +97,15 @@ final class SqlFeedEvents {
         view.map(
             ROWS_AT.in(view),
             row -> row.integer("position"),
-            EventRow::read,
+            FeedRow::read,
             slots.stream().map(FeedRunTable.Slot::position).toList(),
             READ_AHEAD_BYTES / slots.size());
-    var found = new TreeMap<Long, Optional<EventRow>>();
+    var found = new TreeMap<Long, Optional<FeedRow>>();
     slots.forEach(slot -> found.put(slot.number(), Optional.ofNullable(rows.get(slot.position()))));
     // A number without a row is a deleted event, and the reader gets its flow's base instead.
     if (rows.size() < found.lastKey() - after) {
       var bases = FlowBaseTable.inFeed(view, after, found.lastKey(), request.limit());
-      bases.forEach(base -> found.put(base.number(), Optional.of(EventRow.of(base))));
+      bases.forEach(base -> found.put(base.number(), Optional.of(FeedRow.of(base))));
       if (bases.size() == request.limit()) {
         found.tailMap(bases.getLast().number(), false).clear();
       }
@@ -172,8 +114,10 @@ final class SqlFeedEvents {
     for (var next = found.pollFirstEntry();
         next != null && !isFull();
         next = found.pollFirstEntry()) {
-      next.getValue().filter(row -> row.type.map(this::matches).orElse(true)).ifPresent(this::add);
-      next.getValue().filter(row -> isPast(row.type)).ifPresent(ofPastTypes::add);
+      next.getValue()
+          .filter(row -> row.type().map(request::reads).orElse(true))
+          .ifPresent(this::add);
+      next.getValue().filter(row -> isPast(row.type())).ifPresent(ofPastTypes::add);
       last = next.getKey();
     }
     return last;
@@ -192,28 +136,28 @@ final class SqlFeedEvents {
             found -> isPast(found.type()) && FeedRunTable.numberOf(view, id, found.seq()) <= cursor)
         .ifPresent(found ->
             ofPastTypes.addAll(
-                view.list(ROWS_OF_FLOW, EventRow::read, id.value(), 0, found.seq(), found.seq())));
-    var flow = any.filter(found -> matches(found.type().orElse("")));
+                view.list(ROWS_OF_FLOW, FeedRow::read, id.value(), 0, found.seq(), found.seq())));
+    var flow = any.filter(found -> request.reads(found.type().orElse("")));
     long end =
         FeedRunTable.last(
             flow.map(Flow::seq).orElse(0L), seq -> FeedRunTable.numberOf(view, id, seq) <= cursor);
     ends.put(id, end);
     if (end > afterSeq) {
       var base = FlowBaseTable.find(view, id).filter(stored -> stored.base().seq() > afterSeq);
-      base.map(EventRow::of).ifPresent(this::add);
+      base.map(FeedRow::of).ifPresent(this::add);
       long next = base.map(stored -> stored.base().seq()).orElse(afterSeq) + 1;
       long first = FlowBaseTable.covering(view, id, next).orElse(next);
       long last = Math.min(end, first - 1 + Math.max(1, request.limit() / request.flows().size()));
       view
           .list(
               ROWS_OF_FLOW,
-              EventRow::read,
+              FeedRow::read,
               id.value(),
               READ_AHEAD_BYTES / request.limit(),
               first,
               last)
           .stream()
-          .sorted(comparingLong(EventRow::seq))
+          .sorted(comparingLong(FeedRow::seq))
           .takeWhile(ignored -> !isFull())
           .forEachOrdered(this::add);
     }
@@ -226,12 +170,12 @@ final class SqlFeedEvents {
   List<FeedPage.Entry> erasures() {
     var erasures =
         ErasureTable.findAll(
-            view, ofPastTypes.stream().map(row -> new FlowId(row.flow)).distinct().toList());
+            view, ofPastTypes.stream().map(row -> new FlowId(row.flow())).distinct().toList());
     return entries(
         ofPastTypes.stream()
             .filter(row -> {
-              var erasure = erasures.get(new FlowId(row.flow));
-              return erasure != null && erasure.seq() == row.seq;
+              var erasure = erasures.get(new FlowId(row.flow()));
+              return erasure != null && erasure.seq() == row.seq();
             })
             .toList());
   }
@@ -240,11 +184,11 @@ final class SqlFeedEvents {
     return entries(taken);
   }
 
-  private List<FeedPage.Entry> entries(List<EventRow> rows) {
+  private List<FeedPage.Entry> entries(List<FeedRow> rows) {
     if (rows.isEmpty()) {
       return List.of();
     }
-    var large = rows.stream().filter(row -> row.body.isEmpty()).map(EventRow::position).toList();
+    var large = rows.stream().filter(row -> row.body().isEmpty()).map(FeedRow::position).toList();
     Map<Long, String> bodies =
         large.isEmpty()
             ? Map.of()
@@ -256,46 +200,24 @@ final class SqlFeedEvents {
                 VOIDS,
                 row -> row.text("digest"),
                 row -> new Signature(row.text("actor"), row.text("reason")),
-                rows.stream().map(EventRow::flow).distinct().toList(),
+                rows.stream().map(FeedRow::flow).distinct().toList(),
                 reader);
     return rows.stream()
         .flatMap(row ->
-            entry(row, row.body.orElseGet(() -> bodies.getOrDefault(row.position, "")), voids)
+            entry(row, row.body().orElseGet(() -> bodies.getOrDefault(row.position(), "")), voids)
                 .stream())
         .toList();
   }
 
-  private Optional<FeedPage.Entry> entry(EventRow row, String body, Map<String, Signature> voids) {
-    if (row.type.isEmpty()) {
-      return withoutFlow(row, body);
-    }
-    var flow = new FlowId(row.flow);
-    var intact =
-        EventId.parse(row.event)
-            .filter(event -> new Framed(event, flow, row.seq, body).isFramed())
-            .map(event ->
-                DeliveredEvent.write(
-                    body,
-                    // A void of a base gives up the deleted events, which one consumer must not
-                    // decide for others.
-                    voids.isEmpty() || Base.isId(event)
-                        ? Optional.empty()
-                        : Optional.ofNullable(voids.get(Digest.of(body).value()))));
-    return Optional.of(
-        new FeedPage.Entry(
-            flow,
-            intact.isPresent() ? row.seq : lowestSeq(row, body),
-            intact,
-            row.history,
-            row.committedAt,
-            row.trace.flatMap(TraceParent::parse)));
+  private Optional<FeedPage.Entry> entry(FeedRow row, String body, Map<String, Signature> voids) {
+    return row.type().isEmpty() ? withoutFlow(row, body) : Optional.of(row.entry(body, voids));
   }
 
   /**
    * The row's flow ID is damaged, so the body or the history has to say which flow must wait. The
    * history finds only a flow's last event, but a later one shows the gap by itself.
    */
-  private Optional<FeedPage.Entry> withoutFlow(EventRow row, String body) {
+  private Optional<FeedPage.Entry> withoutFlow(FeedRow row, String body) {
     record Owner(FlowId flow, String type) {}
     return StoredBody.parse(body)
         .map(event -> new Owner(event.flowId(), event.kind().type().orElse("")))
@@ -303,39 +225,25 @@ final class SqlFeedEvents {
             view.find(
                 FLOW_OF_HISTORY,
                 found -> new Owner(new FlowId(found.text(1)), found.text(2)),
-                row.history))
-        .filter(owner -> matches(owner.type))
+                row.history()))
+        .filter(owner -> request.reads(owner.type))
         .map(owner ->
             new FeedPage.Entry(
                 owner.flow,
-                lowestSeq(row, body),
+                row.lowestSeq(body),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty()));
   }
 
-  /**
-   * The seq of a damaged row, whose column or body may be wrong. A reader from now treats all
-   * events before the first seq that it sees as unwanted, so a seq that is too high would lose
-   * some.
-   */
-  private static long lowestSeq(EventRow row, String body) {
-    return Math.min(row.seq, StoredBody.parse(body).map(Event::seq).orElse(row.seq));
-  }
-
-  private boolean matches(String type) {
-    return !type.isEmpty() && request.filter().matches(type);
-  }
-
   private boolean isPast(Optional<String> type) {
-    return type.filter(name -> !name.isEmpty() && pastTypes.matches(name) && !matches(name))
-        .isPresent();
+    return type.filter(name -> request.readsOnlyErasures(name, pastTypes)).isPresent();
   }
 
-  private void add(EventRow row) {
+  private void add(FeedRow row) {
     taken.add(row);
-    bytes += row.bytes;
+    bytes += row.bytes();
   }
 
   private boolean isFull() {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
@@ -21,9 +22,15 @@ public final class Tally<W extends Enum<W>> {
    * @param label under which a counter has its word
    */
   public Tally(MeterRegistry registry, String name, String label, Class<W> words) {
+    this(registry, name, label, words, Tags.empty());
+  }
+
+  /** The same, with further labels on every counter. */
+  public Tally(MeterRegistry registry, String name, String label, Class<W> words, Tags others) {
     this.counters = new EnumMap<>(words);
     for (var word : words.getEnumConstants()) {
-      counters.put(word, registry.counter(name, label, word.name().toLowerCase(Locale.ROOT)));
+      counters.put(
+          word, registry.counter(name, others.and(label, word.name().toLowerCase(Locale.ROOT))));
     }
   }
 

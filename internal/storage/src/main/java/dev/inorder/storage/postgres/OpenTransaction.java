@@ -59,6 +59,17 @@ final class OpenTransaction implements AutoCloseable {
             THEN set_config('synchronous_commit', 'on', true) END))\
       """;
 
+  /**
+   * The same for a transaction whose commit is sent before the result arrives. It fails on another
+   * database than the expected one, and if the commit would have to wait for a standby.
+   */
+  private static final String PREPARE_AND_CHECK =
+      """
+      SELECT *, CAST(CASE WHEN (started, database, identity, has_standby) <> (?, ?, ?, false) OR identity IS NULL THEN '%s' END AS integer)
+      FROM (%s) AS server (started, database, identity, has_standby)\
+      """
+          .formatted(Dialect.GUARD_FAILED, PREPARE);
+
   private static final String COMMIT_AND_TELL_IF_EMPTY =
       "SELECT pg_current_xact_id_if_assigned() IS NULL; COMMIT";
   private static final int STANDBY_TIMEOUT_MS = 10_000;
@@ -69,12 +80,15 @@ final class OpenTransaction implements AutoCloseable {
   private final Mode mode;
   private @Nullable Server server;
   private Optional<Stamp> expected = Optional.empty();
+  private boolean isCommittingAtOnce;
   private boolean isCommitted;
 
   enum Mode {
     READ("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"),
     WRITE("BEGIN ISOLATION LEVEL REPEATABLE READ"),
     READ_COMMITTED("BEGIN ISOLATION LEVEL READ COMMITTED"),
+    /** Like WRITE, but the commit may be part of the first round trip. */
+    WRITE_AT_ONCE(WRITE.begin),
     /** No BEGIN and COMMIT: the settings and one query are a transaction of one round trip. */
     SINGLE_QUERY("");
 
@@ -105,13 +119,17 @@ final class OpenTransaction implements AutoCloseable {
   }
 
   private List<Call> opening(Optional<SchemaChoice> schema, boolean reusesPlans) {
+    List<Object> arguments = new ArrayList<>();
+    if (isCommittingAtOnce) {
+      var stamp = expected.orElseThrow();
+      arguments.addAll(List.of(stamp.started(), stamp.database(), stamp.table()));
+    }
+    arguments.add(schema.map(own -> SchemaChoice.quote(own.name()) + ".identity").orElse(""));
+    arguments.add(schema.map(SchemaChoice::searchPath).orElse(""));
+    arguments.add(reusesPlans);
     var prepare =
         Call.query(
-            PREPARE,
-            this::begun,
-            schema.map(own -> SchemaChoice.quote(own.name()) + ".identity").orElse(""),
-            schema.map(SchemaChoice::searchPath).orElse(""),
-            reusesPlans);
+            isCommittingAtOnce ? PREPARE_AND_CHECK : PREPARE, this::begun, arguments.toArray());
     return mode == Mode.SINGLE_QUERY ? List.of(prepare) : List.of(Call.of(mode.begin), prepare);
   }
 
@@ -139,6 +157,10 @@ final class OpenTransaction implements AutoCloseable {
     return server().stamp;
   }
 
+  boolean hasStandby() {
+    return server().hasStandby;
+  }
+
   boolean isReadOnly() {
     return server().isReadOnly;
   }
@@ -163,7 +185,8 @@ final class OpenTransaction implements AutoCloseable {
    * @throws CommitUnknown if the connection ended, or the standby did not confirm
    */
   boolean commit() {
-    boolean hasStandby = server().hasStandby;
+    isCommittingAtOnce = mode == Mode.WRITE_AT_ONCE && server == null;
+    boolean hasStandby = !isCommittingAtOnce && hasStandby();
     if (mode == Mode.SINGLE_QUERY) {
       return hasStandby;
     }
@@ -179,7 +202,9 @@ final class OpenTransaction implements AutoCloseable {
       isCommitted = true;
       return false;
     } catch (SqlFailure e) {
-      throw SqlState.of(e).isOfTheServer() ? new CommitUnknown(e) : e;
+      // This mode's caller copes with a lost connection, which may have been dead for long.
+      boolean isHandled = isCommittingAtOnce && !Diagnosis.isTimeout(e);
+      throw SqlState.of(e).isOfTheServer() && !isHandled ? new CommitUnknown(e) : e;
     }
   }
 

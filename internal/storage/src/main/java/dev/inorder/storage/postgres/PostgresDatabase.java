@@ -24,9 +24,11 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,7 +77,7 @@ public final class PostgresDatabase implements Database {
     this.events = events;
     this.pool = pools.join(url, continuity.verified().stamp());
     this.monitor = new Monitor(home, continuity, pool, checks);
-    this.transactions = new Transactions(pool, home, continuity, monitor);
+    this.transactions = new Transactions(pool, home, continuity, monitor, new AtomicBoolean(true));
     this.notifications = new Notifications(pool);
     monitor.start();
   }
@@ -178,14 +180,26 @@ public final class PostgresDatabase implements Database {
     return write(Mode.WRITE, work);
   }
 
+  @Override
+  public <T> Optional<T> tryWrite(Function<Transaction, Optional<T>> work) {
+    return writing(() -> transactions.tryOnce(work).flatMap(this::confirmed));
+  }
+
   private <T> T write(Mode mode, Function<Transaction, T> work) {
+    return writing(() -> confirmed(transactions.run(mode, work)));
+  }
+
+  private <T> T confirmed(Transactions.Done<T> done) {
+    transactions.awaitReplication(done);
+    events.accept(new DatabaseEvent.Committed(1, done.commit()));
+    succeed();
+    return done.result();
+  }
+
+  private <T> T writing(Supplier<T> write) {
     try {
       monitor.requireSafeTuning();
-      var done = transactions.run(mode, work);
-      transactions.awaitReplication(done);
-      events.accept(new DatabaseEvent.Committed(1, done.commit()));
-      succeed();
-      return done.result();
+      return write.get();
     } catch (SqlFailure e) {
       events.accept(new DatabaseEvent.WriteUndone(e));
       throw e;

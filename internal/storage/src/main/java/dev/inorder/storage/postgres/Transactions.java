@@ -11,11 +11,21 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
-/** Runs transactions on the verified database, retries conflicts, and waits for the standby. */
-record Transactions(Pool.Share pool, SchemaChoice home, Continuity continuity, Monitor monitor) {
+/**
+ * Runs transactions on the verified database, retries conflicts, and waits for the standby.
+ *
+ * @param hadStandby whether the last transaction's server had a synchronous one
+ */
+record Transactions(
+    Pool.Share pool,
+    SchemaChoice home,
+    Continuity continuity,
+    Monitor monitor,
+    AtomicBoolean hadStandby) {
   /** Each time at least one other has gone on, so only a crowd at one flow needs many. */
   private static final int MOST_ATTEMPTS = 100;
 
@@ -42,16 +52,37 @@ record Transactions(Pool.Share pool, SchemaChoice home, Continuity continuity, M
         monitor.reconnect();
         monitor.confirm(CONFIRM_TIMEOUT);
       } catch (SqlFailure e) {
-        var state = SqlState.of(e);
-        // After a timeout, the server may still be running the statement.
-        boolean mayPass = state.isConflict() || (state.isOfTheServer() && !Diagnosis.isTimeout(e));
-        if (!mayPass || attempt == MOST_ATTEMPTS) {
-          throw refusal(e, state);
+        if (!mayPass(e) || attempt == MOST_ATTEMPTS) {
+          throw refusal(e, SqlState.of(e));
         }
         pause(attempt);
       }
     }
     throw new StorageUnavailable("the database was replaced during the request");
+  }
+
+  /**
+   * Makes one attempt, and leaves it to the caller's next transaction to find out why it failed.
+   */
+  <T> Optional<Done<T>> tryOnce(Function<? super Transaction, T> work) {
+    pool.requireNoRefusal();
+    var mode = hadStandby.get() ? Mode.WRITE : Mode.WRITE_AT_ONCE;
+    var stamp = continuity.verified().stamp();
+    try {
+      return pool.use(connection -> attempt(connection, mode, stamp, work));
+    } catch (SqlFailure e) {
+      var state = SqlState.of(e);
+      if (state.isFailedGuard() || mayPass(e)) {
+        return Optional.empty();
+      }
+      throw refusal(e, state);
+    }
+  }
+
+  /** After a timeout, the server may still be running the statement. */
+  private static boolean mayPass(SqlFailure failure) {
+    var state = SqlState.of(failure);
+    return state.isConflict() || (state.isOfTheServer() && !Diagnosis.isTimeout(failure));
   }
 
   /**
@@ -78,6 +109,7 @@ record Transactions(Pool.Share pool, SchemaChoice home, Continuity continuity, M
       T result = work.apply(tx.expecting(expected));
       long start = System.nanoTime();
       boolean mayBeUnreplicated = tx.commit();
+      hadStandby.set(tx.hasStandby());
       return Optional.of(
           new Done<>(
               result, Duration.ofNanos(System.nanoTime() - start), expected, mayBeUnreplicated));

@@ -80,9 +80,13 @@ record OpenSpans(long top, List<Span> spans) {
 
   @Override
   public String toString() {
-    return top
-        + spans.stream()
-            .map(span -> " " + span.first + "-" + span.last + "-" + span.bound + "-" + span.open)
-            .collect(joining());
+    return top + spansText();
+  }
+
+  /** The part of the text that follows {@code top}. */
+  String spansText() {
+    return spans.stream()
+        .map(span -> " " + span.first + "-" + span.last + "-" + span.bound + "-" + span.open)
+        .collect(joining());
   }
 }

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Gives PostgreSQL's committed events consecutive numbers in the feed. It numbers what one snapshot
@@ -33,7 +32,7 @@ public final class SharedNumbering implements Numbering {
   private static final String STATE =
       """
       SELECT coalesce(first_number + length - 1, 0) AS head, coalesce(first_position + length - 1, 0) AS top,
-        coalesce(open_spans, '') AS open_spans, CAST(pg_current_snapshot() AS text) AS snapshot,
+        coalesce(token, '') AS token, coalesce(open_spans, '') AS open_spans, CAST(pg_current_snapshot() AS text) AS snapshot,
         greatest((SELECT max(position) FROM outbox_log), (SELECT max(position) FROM typed_archive)) AS last_position
       FROM (SELECT) AS always LEFT JOIN (SELECT * FROM feed_run ORDER BY first_number DESC LIMIT 1) AS last ON true\
       """;
@@ -125,6 +124,9 @@ public final class SharedNumbering implements Numbering {
   /** The last state in which there was nothing to number. */
   private volatile String searched = "";
 
+  /** Where this replica last saw the feed end. Another replica may have numbered since. */
+  private volatile Optional<FeedEnd> end = Optional.empty();
+
   private final HoleSweep sweep = new HoleSweep();
 
   public SharedNumbering(Database database) {
@@ -132,13 +134,19 @@ public final class SharedNumbering implements Numbering {
     database.onReconnect(ignored -> searched = "");
   }
 
-  private record State(long head, OpenSpans open, Visibility seen, long lastPosition) {
+  private record State(
+      long head, String token, OpenSpans open, Visibility seen, long lastPosition) {
     static State read(Row row) {
       return new State(
           row.integer("head"),
+          row.text("token"),
           OpenSpans.parse(row.text("open_spans"), row.integer("top")),
           Visibility.parse(row.text("snapshot")),
           row.integer("last_position"));
+    }
+
+    FeedEnd end() {
+      return new FeedEnd(head, token, open);
     }
 
     boolean mayHaveNews() {
@@ -156,23 +164,49 @@ public final class SharedNumbering implements Numbering {
   }
 
   /**
-   * What a transaction saw, the last number after it, and whether it left visible positions out.
+   * What a transaction saw, where the feed ends after it, and whether it left visible positions
+   * out.
    *
    * @param swept where the sweep goes on, if it has not reached the end
    */
-  private record Pass(State state, long head, boolean hasMore, Optional<Long> swept) {}
+  private record Pass(State state, FeedEnd end, boolean hasMore, Optional<Long> swept) {}
 
   @Override
   public long catchUp() {
-    var state = database.peek(STATE, State::read).orElseThrow();
-    if (sweep.due().isEmpty() && (!state.mayHaveNews() || state.fingerprint().equals(searched))) {
-      return state.head;
-    }
-    return numberNew();
+    var state = peek();
+    return isNumbered(state) ? state.head : numberAll();
   }
 
   @Override
-  public long numberNew() {
+  public Progress poll(boolean isExpected) {
+    var known = end;
+    if (!isExpected) {
+      var state = peek();
+      if (isNumbered(state)) {
+        end = Optional.of(state.end());
+        return Progress.to(state.head);
+      }
+      known = Optional.of(state.end());
+    }
+    synchronized (lock) {
+      var fast =
+          known
+              .filter(ignored -> sweep.due().isEmpty())
+              .flatMap(from -> SqlNextRun.numberAndRead(database, from));
+      fast.ifPresent(next -> end = Optional.of(next.end()));
+      return fast.map(SqlNextRun::progress).orElseGet(() -> Progress.to(numberAll()));
+    }
+  }
+
+  private State peek() {
+    return database.peek(STATE, State::read).orElseThrow();
+  }
+
+  private boolean isNumbered(State state) {
+    return sweep.due().isEmpty() && (!state.mayHaveNews() || state.fingerprint().equals(searched));
+  }
+
+  private long numberAll() {
     synchronized (lock) {
       Pass pass;
       do {
@@ -183,8 +217,9 @@ public final class SharedNumbering implements Numbering {
           sweep.continueAt(pass.swept);
         }
       } while (pass.hasMore);
-      searched = pass.head == pass.state.head ? pass.state.fingerprint() : "";
-      return pass.head;
+      searched = pass.end.number() == pass.state.head ? pass.state.fingerprint() : "";
+      end = Optional.of(pass.end);
+      return pass.end.number();
     }
   }
 
@@ -225,10 +260,10 @@ public final class SharedNumbering implements Numbering {
     var tail = tail(tx, state);
     runs.addAll(tail);
     if (runs.isEmpty()) {
-      return new Pass(state, state.head, false, swept);
+      return new Pass(state, state.end(), false, swept);
     }
     var open = state.open.after(tail, state.seen, () -> tx.one(OWN_ID, row -> row.integer(1)));
-    var token = Long.toHexString(ThreadLocalRandom.current().nextLong());
+    var token = FeedEnd.newToken();
     List<List<?>> rows = new ArrayList<>();
     long head = state.head;
     for (var run : runs) {
@@ -243,7 +278,7 @@ public final class SharedNumbering implements Numbering {
       head += length;
     }
     tx.deferAll(ADD, rows);
-    return new Pass(state, head, open.top() < state.lastPosition, swept);
+    return new Pass(state, new FeedEnd(head, token, open), open.top() < state.lastPosition, swept);
   }
 
   /** The runs after the highest numbered position. A single new position needs no query. */

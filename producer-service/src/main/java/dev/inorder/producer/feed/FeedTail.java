@@ -1,0 +1,135 @@
+package dev.inorder.producer.feed;
+
+import dev.inorder.flowtypes.FeedLimits;
+import dev.inorder.producer.continuity.ReaderRow;
+import dev.inorder.producer.model.FeedPoint;
+import dev.inorder.producer.model.Reader;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The feed's fast path: it keeps the events that this replica has just numbered, and serves every
+ * reader that is waiting for them without a query (decision 0060). Such a page is what a query
+ * would have found when they were numbered.
+ */
+public final class FeedTail {
+  /** An event is served only this long after it was read, since it may be erased or voided. */
+  private static final Duration FRESH = Duration.ofMillis(500);
+
+  private static final long BYTES = 2L * FeedLimits.PAGE_BYTES;
+
+  /** Consecutive runs, of which the last ends with the feed's last number. */
+  private volatile List<Run> runs = List.of();
+
+  /**
+   * Events that one statement has numbered and read. Each names a flow, and none has a void.
+   *
+   * @param after the number before the first
+   * @param check that of each of their numbers; see {@link FeedPoint}
+   * @param version see {@link FeedStore#VERSION}
+   * @param readAt in {@link System#nanoTime}
+   */
+  public record Run(
+      FeedPoint after, String check, List<FeedRow> rows, String version, long readAt) {
+    private FeedPoint last() {
+      return new FeedPoint(after.number() + rows.size(), check);
+    }
+
+    private long bytes() {
+      return rows.stream().mapToLong(FeedRow::bytes).sum();
+    }
+
+    private boolean isFresh() {
+      return System.nanoTime() - readAt < FRESH.toNanos();
+    }
+  }
+
+  /**
+   * Follows the feed after each poll. That must happen before readers are woken: one that found an
+   * outdated last number here would take itself for caught up, and wait.
+   */
+  void update(Numbering.Progress progress) {
+    var kept = new ArrayList<>(runs);
+    progress
+        .read()
+        .ifPresent(run -> {
+          if (!kept.isEmpty() && !kept.getLast().last().equals(run.after)) {
+            kept.clear();
+          }
+          kept.add(run);
+        });
+    if (!kept.isEmpty() && kept.getLast().last().number() != progress.head()) {
+      kept.clear();
+    }
+    long bytes = kept.stream().mapToLong(Run::bytes).sum();
+    while (!kept.isEmpty() && (bytes > BYTES || !kept.getFirst().isFresh())) {
+      bytes -= kept.removeFirst().bytes();
+    }
+    runs = List.copyOf(kept);
+  }
+
+  /** Returns nothing unless the reader simply continues with events that are here. */
+  Optional<FeedStore.Read> read(
+      Fetch request, FeedStore.Located from, ReaderRow row, Reader.Contact contact) {
+    var position = from.position();
+    var terms = from.terms();
+    if (contact.fetched() != position.anchor().number()
+        || !request.flows().isEmpty()
+        || !terms.missingTypes().isEmpty()) {
+      return Optional.empty();
+    }
+    var all = runs;
+    var taken = page(all, position.anchor(), terms.version(), request.limit());
+    var rows = taken.stream().flatMap(run -> run.rows.stream()).toList();
+    if (rows.isEmpty()
+        || rows.stream()
+            .anyMatch(each -> request.readsOnlyErasures(type(each), contact.pastTypes()))) {
+      return Optional.empty();
+    }
+    var last = taken.getLast().last();
+    long head = all.getLast().last().number();
+    var issuer = terms.issuer();
+    var next = issuer.next(position, row, last.number(), ignored -> last, request.filter());
+    var page =
+        new FeedPage(
+            issuer.text(next),
+            head - last.number(),
+            issuer.hasForgotten(position, row.reader()),
+            List.of(),
+            rows.stream()
+                .filter(each -> request.reads(type(each)))
+                .map(each -> each.entry(each.body().orElseThrow(), Map.of()))
+                .toList(),
+            List.of(),
+            Map.of(),
+            issuer::conflictsBefore);
+    return Optional.of(new FeedStore.Read(page, terms.at(next, request, page.cursor(), head)));
+  }
+
+  /** The whole runs after a point that fit into a page. */
+  private static List<Run> page(List<Run> all, FeedPoint after, String version, int limit) {
+    List<Run> taken = new ArrayList<>();
+    long events = 0;
+    long bytes = 0;
+    for (var run : all.stream().dropWhile(each -> !each.after.equals(after)).toList()) {
+      events += run.rows.size();
+      bytes += run.bytes();
+      // The last event of a page may exceed its bytes.
+      if (events > limit
+          || bytes - run.rows.getLast().bytes() >= FeedLimits.PAGE_BYTES
+          || !run.version.equals(version)
+          || !run.isFresh()) {
+        break;
+      }
+      taken.add(run);
+    }
+    return taken;
+  }
+
+  private static String type(FeedRow row) {
+    return row.type().orElseThrow();
+  }
+}
