@@ -36,6 +36,9 @@ public final class SqlFastPage {
    * Continues the cursor's UPDATE. The tables must have exactly the ?13 facts ?12 about the flows
    * ?9, the events ?10 and the types ?11, and the merged data of the flows ?14. Any row that would
    * need the general path is a fact that nobody expects.
+   *
+   * <p>Whoever moves one of the flows afterwards must have accepted an event with one of the page's
+   * seqs, or a base beyond them. The inbox's unique index or the projection's move then fails.
    */
   private static final String GUARD =
       """
@@ -60,12 +63,6 @@ public final class SqlFastPage {
               + guard(
                   "= ANY (?%d::text[])",
                   "unnest(?9::text[]) AS value", "inbox_pending", "inbox_log"));
-
-  /**
-   * A larger page is left to the runners. It would gain little from one commit less, and would all
-   * be written again if queueing collided with a worker.
-   */
-  private static final int QUEUED_EVENTS = 100;
 
   /**
    * This path may fail after waiting seconds for a lock. It is then left out for this long, so that
@@ -128,7 +125,7 @@ public final class SqlFastPage {
     try {
       // The subscriptions are read first, so that the transaction needs no second connection.
       var listed = subscriptions.get();
-      var stored = inbox.database().tryWrite(tx -> store(tx, move, listed)).map(Supplier::get);
+      var stored = inbox.database().tryWrite(tx -> write(tx, move, listed)).map(Supplier::get);
       stored.ifPresent(ignored -> version = move.state().version() + 1);
       return stored;
     } catch (CommitUnknown e) {
@@ -152,7 +149,7 @@ public final class SqlFastPage {
   }
 
   /** The result is for after the commit, since asking for it before would cost a round trip. */
-  private Optional<Supplier<StoredPage>> store(
+  private Optional<Supplier<StoredPage>> write(
       Transaction tx, SqlCursorMove move, SubscriptionStore.Listed listed) {
     tx.reusePlans();
     var now = inbox.clock().instant();
@@ -172,8 +169,7 @@ public final class SqlFastPage {
     }
     inbox.insert().accept(tx, rows);
     var round = arrivals.write(rows, now);
-    Supplier<List<QueueStore.CaughtUp>> caughtUp =
-        events.size() <= QUEUED_EVENTS ? queue.follow(tx, listed, arrivals.effects()) : List::of;
+    var caughtUp = queue.follow(tx, listed, arrivals.effects());
     return Optional.of(() -> {
       arrivals.committed();
       return new StoredPage(

@@ -128,7 +128,7 @@ class InboxQueryCostTest {
     check(
         "receiving " + seq,
         () -> {
-          var ledger = new SqlReceiveBatch(tx, List.of(event), false);
+          var ledger = new SqlReceiveBatch(tx, List.of(event));
           assertThat(ledger.recorded(event)).isPresent();
           assertThat(ledger.holder(event)).contains(event.eventId());
         });

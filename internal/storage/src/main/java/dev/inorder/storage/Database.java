@@ -29,8 +29,8 @@ public interface Database extends AutoCloseable {
   }
 
   /**
-   * Tries a write for which the caller has a slower alternative. If the work only defers its
-   * statements, PostgreSQL gets them and the commit in one round trip.
+   * Tries a {@link #writeReadCommitted} for which the caller has a slower alternative. If the work
+   * only defers its statements, PostgreSQL gets them and the commit in one round trip.
    *
    * @param work returns nothing only if it has written nothing
    * @return nothing if the work did, if a {@linkplain Transaction#guard guard} failed, or after a

@@ -3,12 +3,14 @@ package dev.inorder.client;
 import static java.util.stream.Collectors.joining;
 
 import dev.inorder.client.AppendRefusedException.Reason;
+import dev.inorder.client.internal.FastAppend;
 import dev.inorder.event.Data;
 import dev.inorder.event.EventId;
 import dev.inorder.event.Fault;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
 import dev.inorder.event.TraceParent;
+import dev.inorder.types.FlowType;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,6 +26,19 @@ record CheckedEvent(FlowId flowId, Kind kind, Data payload, Optional<String> tra
             .flatMap(TraceParent::parse)
             .map(TraceParent::value);
     return new CheckedEvent(flowId, kind(event.kind()), payload(event.payload()), traceparent);
+  }
+
+  FastAppend.Validated validated(String outbox, FlowType type, NewEvent event) {
+    return new FastAppend.Validated(
+        outbox,
+        type,
+        event.flowId(),
+        event.kind(),
+        payload.text(),
+        event.eventId(),
+        event.expectedSeq(),
+        event.schema(),
+        traceparent.orElse(null));
   }
 
   private static Kind kind(String kind) throws AppendRefusedException {

@@ -1,6 +1,7 @@
 package dev.inorder.client;
 
 import dev.inorder.client.AppendRefusedException.Reason;
+import dev.inorder.client.internal.FastAppend;
 import dev.inorder.event.Fault;
 import dev.inorder.event.FlowId;
 import dev.inorder.types.FlowType;
@@ -13,6 +14,7 @@ import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +48,7 @@ public final class Outbox {
 
   private final SchemaName schema;
   private final boolean isGuarded;
+  private final FastAppend fast;
   private final String appendSql;
   private final String eraseSql;
   private final Map<String, FlowType> types = new ConcurrentHashMap<>();
@@ -57,10 +60,11 @@ public final class Outbox {
 
   /** Uses the producer in the given schema. The name is case-sensitive and not quoted. */
   public Outbox(String schema) {
-    this(new SchemaName(schema), true);
+    this(new SchemaName(schema), true, FastAppend.NONE);
   }
 
-  private Outbox(SchemaName schema, boolean isGuarded) {
+  private Outbox(SchemaName schema, boolean isGuarded, FastAppend fast) {
+    this.fast = fast;
     this.schema = schema;
     this.isGuarded = isGuarded;
     this.appendSql = schema.in(isGuarded ? AppendGuard.inSavepoint(APPEND) : APPEND);
@@ -73,7 +77,12 @@ public final class Outbox {
    * the event, or the whole transaction, is lost.
    */
   public Outbox withoutCommitGuard() {
-    return new Outbox(schema, false);
+    return withoutCommitGuard(FastAppend.NONE);
+  }
+
+  /** For Inorder's Spring Boot starter. Like the type of its argument, this is not API. */
+  public Outbox withoutCommitGuard(FastAppend fast) {
+    return new Outbox(schema, false, fast);
   }
 
   /** Short for {@link #append(Connection, NewEvent)} with {@link NewEvent#of}. */
@@ -112,8 +121,7 @@ public final class Outbox {
       if (call > 0 && !faults.isEmpty()) {
         throw CheckedEvent.invalid(faults);
       }
-      var response =
-          call(connection, event, checked, type != null && faults.isEmpty() ? type.digest() : null);
+      var response = call(connection, event, checked, faults.isEmpty() ? type : null);
       if (!response.startsWith("{")) {
         return Long.parseLong(response);
       }
@@ -247,8 +255,28 @@ public final class Outbox {
     }
   }
 
-  /** Returns the seq, or the stored definition if it has another digest and nothing was written. */
+  /**
+   * Returns the seq, or the stored definition if it has another digest and nothing was written.
+   *
+   * @param validated the definition that the event satisfies, if any
+   */
   private String call(
+      Connection connection, NewEvent event, CheckedEvent checked, @Nullable FlowType validated)
+      throws SQLException {
+    try {
+      var seq =
+          validated == null
+              ? OptionalLong.empty()
+              : fast.append(connection, checked.validated(schema.value(), validated, event));
+      return seq.isPresent()
+          ? Long.toString(seq.getAsLong())
+          : callFunction(connection, event, checked, validated == null ? null : validated.digest());
+    } catch (SQLException e) {
+      throw translate(e);
+    }
+  }
+
+  private String callFunction(
       Connection connection, NewEvent event, CheckedEvent checked, @Nullable String digest)
       throws SQLException {
     try (var statement = connection.prepareStatement(appendSql)) {
@@ -264,8 +292,6 @@ public final class Outbox {
         row.next();
         return row.getString(1);
       }
-    } catch (SQLException e) {
-      throw translate(e);
     }
   }
 

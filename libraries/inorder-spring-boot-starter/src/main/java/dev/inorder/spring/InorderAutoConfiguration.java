@@ -1,6 +1,7 @@
 package dev.inorder.spring;
 
 import dev.inorder.client.Outbox;
+import dev.inorder.client.internal.FastAppend;
 import dev.inorder.spring.Metrics.MicrometerMetrics;
 import dev.inorder.spring.internal.ApplicationDatabase;
 import dev.inorder.spring.internal.Handlers;
@@ -86,11 +87,18 @@ public final class InorderAutoConfiguration {
   @Bean
   @ConditionalOnMissingBean
   InorderOutbox inorderOutbox(BeanFactory beans) {
+    var metrics = metrics(beans);
+    FastAppend fast =
+        (connection, event) -> {
+          var seq = transactions.fastAppend().append(connection, event);
+          seq.ifPresent(ignored -> metrics.appendedFast());
+          return seq;
+        };
     return new InorderOutbox(
-        new Outbox(properties.outbox().schema()).withoutCommitGuard(),
+        new Outbox(properties.outbox().schema()).withoutCommitGuard(fast),
         transactions,
         PayloadMapper.of(beans),
-        metrics(beans),
+        metrics,
         traces,
         beans.getBean(TransactionalListeners.class));
   }

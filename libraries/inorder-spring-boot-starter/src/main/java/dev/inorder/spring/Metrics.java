@@ -14,6 +14,8 @@ interface Metrics {
 
   default void appended(String result) {}
 
+  default void appendedFast() {}
+
   default Worker.Listener listener(String subscription) {
     return new Worker.Listener() {};
   }
@@ -28,6 +30,11 @@ interface Metrics {
     @Override
     public void appended(String result) {
       registry.counter("inorder.appends", "result", result).increment();
+    }
+
+    @Override
+    public void appendedFast() {
+      registry.counter("inorder.appends.fast").increment();
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.springframework.transaction.TransactionDefinition.PROPAGATION_
 
 import dev.inorder.client.Handler;
 import dev.inorder.client.Transactions;
+import dev.inorder.client.internal.FastAppend;
 import dev.inorder.spring.internal.ApplicationDatabase;
 import dev.inorder.spring.internal.OutboxDouble;
 import dev.inorder.spring.internal.Wakeups;
@@ -87,6 +88,11 @@ final class SpringTransactions implements Transactions {
 
   Wakeups wakeups() {
     return wakeups;
+  }
+
+  /** A test's double of the outbox knows only the functions. */
+  FastAppend fastAppend() {
+    return outboxDouble == null ? wakeups.fastAppend() : FastAppend.NONE;
   }
 
   /** Other managers need this too, because they may share the primary one's transactions. */

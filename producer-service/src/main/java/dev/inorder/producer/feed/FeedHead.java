@@ -27,7 +27,7 @@ public final class FeedHead implements AutoCloseable {
 
   private final AtomicBoolean hasNews = new AtomicBoolean();
   private final AtomicInteger waiting = new AtomicInteger();
-  private final FeedTail tail = new FeedTail();
+  private final FeedTail tail = new FeedTail(System::nanoTime);
   private final Signal grown = new Signal();
   private final IdleBackoff polling =
       new IdleBackoff(Duration.ofMillis(20), Duration.ofMillis(500));
@@ -141,9 +141,10 @@ public final class FeedHead implements AutoCloseable {
     if (!isWanted()) {
       return UNTIL_WOKEN;
     }
+    long began = System.nanoTime();
     var progress = numbers.poll(hasNews.getAndSet(false));
     failure = Optional.empty();
-    tail.update(progress);
+    tail.update(progress, began);
     if (progress.hasMore()) {
       committed();
     }

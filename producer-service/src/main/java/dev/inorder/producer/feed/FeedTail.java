@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * The feed's fast path: it keeps the events that this replica has just numbered, and serves every
@@ -22,7 +23,15 @@ public final class FeedTail {
   private static final long BYTES = 2L * FeedLimits.PAGE_BYTES;
 
   /** Consecutive runs, of which the last ends with the feed's last number. */
-  private volatile List<Run> runs = List.of();
+  private volatile List<Kept> runs = List.of();
+
+  private final LongSupplier nanoTime;
+
+  FeedTail(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+  }
+
+  private record Kept(Run run, long bytes, long readAt) {}
 
   /**
    * Events that one statement has numbered and read. Each names a flow, and none has a void.
@@ -30,43 +39,35 @@ public final class FeedTail {
    * @param after the number before the first
    * @param check that of each of their numbers; see {@link FeedPoint}
    * @param version see {@link FeedStore#VERSION}
-   * @param readAt in {@link System#nanoTime}
    */
-  public record Run(
-      FeedPoint after, String check, List<FeedRow> rows, String version, long readAt) {
+  public record Run(FeedPoint after, String check, List<FeedRow> rows, String version) {
     private FeedPoint last() {
       return new FeedPoint(after.number() + rows.size(), check);
-    }
-
-    private long bytes() {
-      return rows.stream().mapToLong(FeedRow::bytes).sum();
-    }
-
-    private boolean isFresh() {
-      return System.nanoTime() - readAt < FRESH.toNanos();
     }
   }
 
   /**
    * Follows the feed after each poll. That must happen before readers are woken: one that found an
    * outdated last number here would take itself for caught up, and wait.
+   *
+   * @param readAt when the poll began
    */
-  void update(Numbering.Progress progress) {
+  void update(Numbering.Progress progress, long readAt) {
     var kept = new ArrayList<>(runs);
     progress
         .read()
         .ifPresent(run -> {
-          if (!kept.isEmpty() && !kept.getLast().last().equals(run.after)) {
+          if (!kept.isEmpty() && !kept.getLast().run.last().equals(run.after)) {
             kept.clear();
           }
-          kept.add(run);
+          kept.add(new Kept(run, run.rows.stream().mapToLong(FeedRow::bytes).sum(), readAt));
         });
-    if (!kept.isEmpty() && kept.getLast().last().number() != progress.head()) {
+    if (!kept.isEmpty() && kept.getLast().run.last().number() != progress.head()) {
       kept.clear();
     }
-    long bytes = kept.stream().mapToLong(Run::bytes).sum();
-    while (!kept.isEmpty() && (bytes > BYTES || !kept.getFirst().isFresh())) {
-      bytes -= kept.removeFirst().bytes();
+    long bytes = kept.stream().mapToLong(Kept::bytes).sum();
+    while (!kept.isEmpty() && (bytes > BYTES || !isFresh(kept.getFirst()))) {
+      bytes -= kept.removeFirst().bytes;
     }
     runs = List.copyOf(kept);
   }
@@ -90,7 +91,7 @@ public final class FeedTail {
       return Optional.empty();
     }
     var last = taken.getLast().last();
-    long head = all.getLast().last().number();
+    long head = all.getLast().run.last().number();
     var issuer = terms.issuer();
     var next = issuer.next(position, row, last.number(), ignored -> last, request.filter());
     var page =
@@ -110,23 +111,28 @@ public final class FeedTail {
   }
 
   /** The whole runs after a point that fit into a page. */
-  private static List<Run> page(List<Run> all, FeedPoint after, String version, int limit) {
+  private List<Run> page(List<Kept> all, FeedPoint after, String version, int limit) {
     List<Run> taken = new ArrayList<>();
     long events = 0;
     long bytes = 0;
-    for (var run : all.stream().dropWhile(each -> !each.after.equals(after)).toList()) {
+    for (var kept : all.stream().dropWhile(each -> !each.run.after.equals(after)).toList()) {
+      var run = kept.run;
       events += run.rows.size();
-      bytes += run.bytes();
+      bytes += kept.bytes;
       // The last event of a page may exceed its bytes.
       if (events > limit
           || bytes - run.rows.getLast().bytes() >= FeedLimits.PAGE_BYTES
           || !run.version.equals(version)
-          || !run.isFresh()) {
+          || !isFresh(kept)) {
         break;
       }
       taken.add(run);
     }
     return taken;
+  }
+
+  private boolean isFresh(Kept kept) {
+    return nanoTime.getAsLong() - kept.readAt < FRESH.toNanos();
   }
 
   private static String type(FeedRow row) {

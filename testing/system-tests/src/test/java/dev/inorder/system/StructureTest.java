@@ -131,6 +131,7 @@ class StructureTest {
           entry("ReaderInstance", "FetchRequests"),
           entry("FetchGate", "FetchHandler"),
           entry("SqlCursors", "FeedStore"),
+          entry("CursorIssuer", "FeedStore|FeedTail"),
           entry("ReaderCopyStore", "ReaderStore"),
           entry("InstanceStore", "ReplicaStore"),
           entry("KindChangeTable", "UpstreamStore"),
@@ -179,13 +180,11 @@ class StructureTest {
           .accessTargetWhere(
               target(owner(named("SubscriptionFeedTable"))).and(target(nameMatching("move"))));
 
-  /**
-   * Queueing on arrival bypasses the gate, which is safe only for the pages that the intake picks.
-   */
+  /** The fast path bypasses the gate, which is safe only for the pages that it picks. */
   @ArchTest
-  static final ArchRule onlyThePageIntakeQueuesOnArrival =
+  static final ArchRule onlyTheFastPathQueuesWithoutTheGate =
       noClasses()
-          .that(not(named("SqlApplyOnArrival|QueueStore")))
+          .that(not(named("SqlFastPage|QueueStore")))
           .should()
           .accessTargetWhere(
               target(owner(named("SubscriptionFeedTable|QueueStore")))

@@ -21,9 +21,35 @@ final class SubscriptionEventTable {
   private static final int PURGED_AT_ONCE = 2_000;
 
   /**
-   * A row is not ready if whoever removes its predecessor is sure to see it. On PostgreSQL that
-   * holds if this transaction could update the predecessor; it never waits for a worker.
+   * The WITH clauses that queue the rows of a query on PostgreSQL. The query has the columns own,
+   * id, seq and position.
+   *
+   * <p>A row is not ready if whoever removes its predecessor is sure to see it. That holds if this
+   * transaction could update the predecessor; it never waits for a worker.
    */
+  static final String ADDING =
+      """
+      given AS (
+        SELECT *, seq = min(seq) OVER (PARTITION BY id) AS is_first FROM (%s) AS given
+      ), held AS (
+        UPDATE subscription_event SET ready = ready WHERE ctid = ANY (ARRAY(
+          SELECT ctid FROM subscription_event WHERE ctid = ANY (ARRAY(
+            SELECT (
+              SELECT ctid FROM subscription_event WHERE subscription = own AND flow_id = id
+              AND seq > coalesce((
+                SELECT seq FROM subscription_cursor WHERE subscription = own AND flow_id = id
+                ORDER BY seq DESC LIMIT 1), 0)
+              ORDER BY seq DESC LIMIT 1
+            ) FROM given WHERE is_first AND seq > 1
+          )) FOR UPDATE SKIP LOCKED
+        )) RETURNING flow_id
+      ), added AS (
+        INSERT INTO subscription_event (subscription, flow_id, seq, position, ready)
+        SELECT own, id, seq, position, CAST(is_first AND id NOT IN (SELECT flow_id FROM held) AS integer)
+        FROM given
+      )\
+      """;
+
   private static final Sql ADD =
       new Sql(
           """
@@ -31,27 +57,10 @@ final class SubscriptionEventTable {
           VALUES (?1, ?2, ?3, ?4,
             NOT EXISTS (SELECT 1 FROM subscription_event WHERE subscription = ?1 AND flow_id = ?2))\
           """,
-          """
-          WITH added AS (
-            SELECT *, seq = min(seq) OVER (PARTITION BY id) AS is_first
-            FROM unnest(?1::bigint[], ?2::text[], ?3::bigint[], ?4::bigint[]) AS given (own, id, seq, position)
-          ), held AS (
-            UPDATE subscription_event SET ready = ready WHERE ctid = ANY (ARRAY(
-              SELECT ctid FROM subscription_event WHERE ctid = ANY (ARRAY(
-                SELECT (
-                  SELECT ctid FROM subscription_event WHERE subscription = own AND flow_id = id
-                  AND seq > coalesce((
-                    SELECT seq FROM subscription_cursor WHERE subscription = own AND flow_id = id
-                    ORDER BY seq DESC LIMIT 1), 0)
-                  ORDER BY seq DESC LIMIT 1
-                ) FROM added WHERE is_first
-              )) FOR UPDATE SKIP LOCKED
-            )) RETURNING flow_id
-          )
-          INSERT INTO subscription_event (subscription, flow_id, seq, position, ready)
-          SELECT own, id, seq, position, CAST(is_first AND id NOT IN (SELECT flow_id FROM held) AS integer)
-          FROM added\
-          """);
+          "WITH %s SELECT"
+              .formatted(
+                  ADDING.formatted(
+                      "SELECT * FROM unnest(?1::bigint[], ?2::text[], ?3::bigint[], ?4::bigint[]) AS event (own, id, seq, position)")));
 
   /** A restore can put earlier rows back while a request is in flight. It is then sent again. */
   static final String REMOVE =

@@ -1,13 +1,10 @@
 package dev.inorder.consumer.subscription.queue;
 
-import static java.util.stream.Collectors.toSet;
-
 import dev.inorder.consumer.model.Effect;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.event.Digest;
-import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect;
@@ -80,33 +77,30 @@ final class SubscriptionFeedTable {
    * <ul>
    *   <li>They do not directly follow the subscription's position, so another effect could be
    *       skipped.
-   *   <li>A flow has a queued event. If a worker removed it meanwhile, this transaction would fail.
-   *   <li>A subscription has changed since ?7, so a kind that was just added could be passed over.
+   *   <li>A subscription has changed since ?6, so a kind that was just added could be passed over.
    * </ul>
    */
   private static final String FOLLOW =
       """
       WITH moved AS (
-        UPDATE subscription_feed SET position = position + ?3, queued = queued + ?8 WHERE ctid = (
+        UPDATE subscription_feed SET position = position + ?3, queued = queued + ?7 WHERE ctid = (
           SELECT ctid FROM subscription_feed
-          WHERE %s AND incarnation = ?2 AND kinds = ?6 AND has_work = 0 AND position + ?3 = (SELECT max(position) FROM effect)
-          AND (%%s) = ?7
-          AND NOT EXISTS (SELECT FROM unnest(?5::text[]) AS id WHERE (
-            SELECT seq FROM subscription_event WHERE subscription = ?1 AND flow_id = id AND seq > coalesce((
-              SELECT seq FROM subscription_cursor WHERE subscription = ?1 AND flow_id = id ORDER BY seq DESC LIMIT 1), 0)
-            ORDER BY seq DESC LIMIT 1) > 0)
+          WHERE %s AND incarnation = ?2 AND kinds = ?5 AND has_work = 0 AND position + ?3 = (SELECT max(position) FROM effect)
+          AND (%%s) = ?6
           FOR UPDATE SKIP LOCKED
         ) RETURNING position - ?3 AS after
-      ), added AS (
-        INSERT INTO subscription_event (subscription, flow_id, seq, position, ready)
-        SELECT ?1, flow_id, seq, position, CAST(seq = min(seq) OVER (PARTITION BY flow_id) AS integer)
-        FROM (SELECT * FROM effect WHERE position > (SELECT after FROM moved) ORDER BY position OFFSET 0) AS effect
-        WHERE kind = ANY (?4::text[]) AND %s
-        RETURNING 1
-      )
-      SELECT EXISTS (SELECT FROM added) FROM moved\
+      ), %s
+      SELECT EXISTS (SELECT FROM given) FROM moved\
       """
-          .formatted(IS_OWN_ROW, IS_HANDED_ON);
+          .formatted(
+              IS_OWN_ROW,
+              SubscriptionEventTable.ADDING.formatted(
+                  """
+                  SELECT ?1::bigint AS own, flow_id AS id, seq, position
+                  FROM (SELECT * FROM effect WHERE position > (SELECT after FROM moved) ORDER BY position OFFSET 0) AS effect
+                  WHERE kind = ANY (?4::text[]) AND %s\
+                  """
+                      .formatted(IS_HANDED_ON)));
 
   private static final Sql IDS =
       Sql.on(
@@ -214,7 +208,7 @@ final class SubscriptionFeedTable {
 
   /**
    * The result has a row if the subscription had caught up. Nothing can be missed here, because
-   * bases and erasures are not applied on arrival.
+   * bases and erasures never take the fast path.
    */
   static Supplier<List<QueueStore.CaughtUp>> follow(
       Transaction tx,
@@ -228,15 +222,6 @@ final class SubscriptionFeedTable {
             .distinct()
             .filter(kind -> subscription.definition().matches(kind.value()))
             .toList();
-    // A flow's first event has no predecessor in the queue.
-    var begun =
-        effects.stream().filter(each -> each.seq() == 1).map(Effect::flowId).collect(toSet());
-    var flows =
-        effects.stream()
-            .filter(each -> kinds.contains(each.kind()) && !begun.contains(each.flowId()))
-            .map(Effect::flowId)
-            .distinct()
-            .toList();
     return tx.listLater(
         FOLLOW.replace("%s", listed.lastChangeQuery()),
         row -> new QueueStore.CaughtUp(subscription, row.flag(1)),
@@ -244,7 +229,6 @@ final class SubscriptionFeedTable {
         stamp,
         effects.size(),
         TextArray.of(kinds, Kind::value),
-        TextArray.of(flows, FlowId::value),
         digest(subscription.definition()),
         listed.lastChange(),
         effects.stream().filter(each -> kinds.contains(each.kind())).count());

@@ -87,8 +87,8 @@ final class OpenTransaction implements AutoCloseable {
     READ("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY"),
     WRITE("BEGIN ISOLATION LEVEL REPEATABLE READ"),
     READ_COMMITTED("BEGIN ISOLATION LEVEL READ COMMITTED"),
-    /** Like WRITE, but the commit may be part of the first round trip. */
-    WRITE_AT_ONCE(WRITE.begin),
+    /** Like READ_COMMITTED, but the commit may be part of the first round trip. */
+    AT_ONCE(READ_COMMITTED.begin),
     /** No BEGIN and COMMIT: the settings and one query are a transaction of one round trip. */
     SINGLE_QUERY("");
 
@@ -185,7 +185,7 @@ final class OpenTransaction implements AutoCloseable {
    * @throws CommitUnknown if the connection ended, or the standby did not confirm
    */
   boolean commit() {
-    isCommittingAtOnce = mode == Mode.WRITE_AT_ONCE && server == null;
+    isCommittingAtOnce = mode == Mode.AT_ONCE && server == null;
     boolean hasStandby = !isCommittingAtOnce && hasStandby();
     if (mode == Mode.SINGLE_QUERY) {
       return hasStandby;

@@ -66,7 +66,7 @@ record Transactions(
    */
   <T> Optional<Done<T>> tryOnce(Function<? super Transaction, T> work) {
     pool.requireNoRefusal();
-    var mode = hadStandby.get() ? Mode.WRITE : Mode.WRITE_AT_ONCE;
+    var mode = hadStandby.get() ? Mode.READ_COMMITTED : Mode.AT_ONCE;
     var stamp = continuity.verified().stamp();
     try {
       return pool.use(connection -> attempt(connection, mode, stamp, work));

@@ -1,5 +1,6 @@
 package dev.inorder.spring.embedded;
 
+import dev.inorder.client.internal.FastAppend;
 import dev.inorder.nodeapi.PreparedNode;
 import dev.inorder.nodeapi.PreparedNode.CannotStart;
 import dev.inorder.nodeapi.StartedNode;
@@ -44,7 +45,7 @@ public final class EmbeddedNode implements SmartLifecycle, NodeHealth {
   private volatile boolean hasApplicationStarted;
 
   /** The node between a start and a stop. */
-  record Run(StartedNode node, boolean hasTokens, SameDatabaseCheck check)
+  record Run(StartedNode node, boolean hasTokens, SameDatabaseCheck check, FastAppend fastAppend)
       implements Wakeups.NodeListener {
     @Override
     public void appended(Connection connection) throws SQLException {
@@ -155,7 +156,12 @@ public final class EmbeddedNode implements SmartLifecycle, NodeHealth {
     // Before the node applies an event of a new kind, and again in case it creates the schema.
     declarations.declare();
     var node = prepared.start();
-    run = new Run(node, prepared.hasTokens(), new SameDatabaseCheck(source, node));
+    run =
+        new Run(
+            node,
+            prepared.hasTokens(),
+            new SameDatabaseCheck(source, node),
+            new TrustedConnections());
     wakeups.setEmbeddedNode(run);
     try {
       declarations.declare();

@@ -2,6 +2,7 @@ package dev.inorder.spring.internal;
 
 import dev.inorder.client.Notifications;
 import dev.inorder.client.Worker;
+import dev.inorder.client.internal.FastAppend;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
@@ -20,6 +21,9 @@ public final class Wakeups {
 
     /** A transaction with new events has committed. */
     void committed();
+
+    /** Only a node of the same release knows the tables well enough to write them directly. */
+    FastAppend fastAppend();
   }
 
   /** Sets the embedded node's listener; null once that has stopped. */
@@ -54,6 +58,12 @@ public final class Wakeups {
     if (node != null) {
       node.appended(connection);
     }
+  }
+
+  /** The embedded node's, while one runs. */
+  public FastAppend fastAppend() {
+    var node = embeddedNode;
+    return node == null ? FastAppend.NONE : node.fastAppend();
   }
 
   /** Wakes a subscription's worker, and returns whether one runs here. */

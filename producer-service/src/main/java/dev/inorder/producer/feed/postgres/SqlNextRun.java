@@ -63,7 +63,6 @@ record SqlNextRun(FeedEnd end, Progress progress) {
     var open = from.open();
     // The last span waits for every transaction that the others wait for.
     var span = open.spans().stream().reduce((earlier, later) -> later);
-    long readAt = System.nanoTime();
     var found = new Found();
     var written =
         database.tryWrite(tx -> {
@@ -96,8 +95,7 @@ record SqlNextRun(FeedEnd end, Progress progress) {
             new FeedPoint(from.number(), FeedPoint.hash(from.token())),
             FeedPoint.hash(token),
             found.rows,
-            found.version,
-            readAt);
+            found.version);
     var read = Optional.of(run).filter(ignored -> found.areOrdinary);
     return Optional.of(new SqlNextRun(end, new Progress(end.number(), read, left > 0)));
   }

@@ -3,6 +3,7 @@ package dev.inorder.producer.feed.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.PostgresServer;
+import dev.inorder.producer.feed.Numbering;
 import dev.inorder.producer.store.ProducerSchema;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.postgres.PostgresDatabase;
@@ -123,11 +124,13 @@ class SharedNumberingTest {
     Map<Connection, List<String>> open = new HashMap<>();
     Map<String, Integer> committedBefore = new HashMap<>();
     List<String> committed = new ArrayList<>();
+    int fastRuns = 0;
     for (int i = 0; i < 5; i++) {
       open();
     }
-    for (int step = 0; step < 400; step++) {
-      var session = sessions.get(random.nextInt(sessions.size()));
+    for (int step = 0; step < 600; step++) {
+      // Quiet periods let the fast path run, beside whatever transactions are open.
+      var session = sessions.get(random.nextInt(step / 100 % 3 == 2 ? 1 : sessions.size()));
       var own = open.computeIfAbsent(session, ignored -> new ArrayList<>());
       int action = random.nextInt(10);
       if (action < 4) {
@@ -141,10 +144,17 @@ class SharedNumberingTest {
       } else if (action < 8) {
         session.rollback();
         own.clear();
-      } else {
+      } else if (random.nextInt(3) == 0) {
         assertThat(replicas.get(action % 2).catchUp()).isEqualTo(committed.size());
+      } else {
+        var replica = replicas.get(random.nextInt(8) / 7);
+        var progress = replica.poll(/* isExpected= */ random.nextBoolean());
+        fastRuns += progress.read().isPresent() ? 1 : 0;
+        assertThat(progress.hasMore() ? replica.poll(true).head() : progress.head())
+            .isEqualTo(committed.size());
       }
     }
+    assertThat(fastRuns).isPositive();
     numbering.catchUp();
 
     var numbered = numbered();
@@ -157,6 +167,51 @@ class SharedNumberingTest {
                       committed.subList(0, committedBefore.getOrDefault(numbered.get(i), -1))))
           .isTrue();
     }
+  }
+
+  @Test
+  void fastPathRunsBesideAnOpenHoleAndYieldsOnceItIsFilled() throws SQLException {
+    var slow = append(open(), "slow");
+    append(open(), "a").commit();
+    numbering.catchUp();
+    append(open(), "b").commit();
+    assertThat(numbering.poll(true).read()).isPresent();
+
+    slow.commit();
+    append(slow, "next").commit();
+
+    assertThat(numbering.poll(true)).isEqualTo(Numbering.Progress.to(4));
+    assertThat(numbered()).containsExactly("a", "b", "slow", "next");
+  }
+
+  @Test
+  void fastPathStopsAtAHoleAndLeavesItToTheNextPoll() throws SQLException {
+    append(open(), "a").commit();
+    numbering.catchUp();
+    append(open(), "b").commit();
+    var slow = append(open(), "slow");
+    append(open(), "c").commit();
+
+    assertThat(numbering.poll(true)).extracting("head", "hasMore").containsExactly(2L, true);
+    assertThat(numbering.poll(true)).isEqualTo(Numbering.Progress.to(3));
+    slow.commit();
+    assertThat(numbering.poll(true)).isEqualTo(Numbering.Progress.to(4));
+    assertThat(numbered()).containsExactly("a", "b", "c", "slow");
+  }
+
+  /** After a restore, the same number may belong to another position. */
+  @Test
+  void fastPathDoesNotContinueARunThatWasReplaced() throws SQLException {
+    append(open(), "a").commit();
+    numbering.catchUp();
+    var restore = append(open(), "b");
+    execute(
+        restore,
+        "DELETE FROM outbox_log WHERE event_id = 'a'; UPDATE feed_run SET first_position = 2, token = 'other', open_spans = '2'");
+    restore.commit();
+
+    assertThat(numbering.poll(true).head()).isOne();
+    assertThat(numbered()).containsExactly("b");
   }
 
   /** The helper takes positions as an older replica does, without looking at the sequence. */

@@ -12,6 +12,7 @@ import dev.inorder.fixtures.FreePort;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.launcher.stack.NodeProcess;
 import dev.inorder.launcher.stack.Surroundings;
+import dev.inorder.system.CodePaths;
 import dev.inorder.system.StackTest;
 import dev.inorder.system.handlers.Jdbc;
 import dev.inorder.system.handlers.Receiver;
@@ -76,6 +77,14 @@ class TwoNodesIT {
               shop.commit();
             },
             () -> Jdbc.run(bank, "SELECT event FROM handled ORDER BY position"));
+        // Each rollback has left a hole in the positions, which is the general path's work.
+        await()
+            .untilAsserted(() -> {
+              new Outbox().append(shop, "last", "order.changed", "{}");
+              shop.commit();
+              assertThat(nodes.stream().flatMap(node -> CodePaths.takenBy(node).stream()))
+                  .contains("feed fast", "feed general", "upstream fast");
+            });
       }
     }
   }

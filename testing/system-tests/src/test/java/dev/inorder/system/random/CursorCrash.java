@@ -7,12 +7,14 @@ import dev.inorder.system.experiment.OutsideRule;
 import java.util.Map;
 
 /**
- * Byteman rules that halt a reader at the transaction that stores a page with its cursor. Except in
- * the control, that transaction must also have applied events.
+ * Byteman rules that halt a reader at the transaction that stores a page with its cursor, on
+ * whichever path the page takes.
  */
 enum CursorCrash {
-  BEFORE_COMMIT(haltAfterApplying("SqlPageIntake", "store")),
-  AFTER_COMMIT(haltAfterApplying("UpstreamStore", "keep")),
+  BEFORE_COMMIT(
+      halt("SqlFastPage", "write", "$!.isPresent()")
+          + halt("SqlPageIntake", "store", "!$!.outcomes().isEmpty()")),
+  AFTER_COMMIT(halt("UpstreamStore", "keep", "$!.isPresent() && !$2.entries().isEmpty()")),
 
   /**
    * The control: a reader commits the cursor by itself, and crashes before it stores the events.
@@ -25,6 +27,13 @@ enum CursorCrash {
       AT ENTRY
       IF true
       DO return true
+      ENDRULE
+      RULE leave every page to the general path
+      CLASS dev.inorder.consumer.upstream.SqlFastPage
+      METHOD isOrdinary
+      AT ENTRY
+      IF true
+      DO return false
       ENDRULE
       """
           + halt("UpstreamStore", "keep", "!$2.entries().isEmpty()"));
@@ -53,30 +62,10 @@ enum CursorCrash {
     node.awaitStart();
   }
 
-  private static String haltAfterApplying(String type, String method) {
-    return """
-    RULE note that events are applied on arrival
-    CLASS dev.inorder.consumer.apply.SqlArrivals
-    METHOD write
-    AT EXIT
-    IF !$0.effects().isEmpty()
-    DO flag(Thread.currentThread())
-    ENDRULE
-    RULE mark the page, because SQLite stores it on another thread
-    CLASS dev.inorder.consumer.upstream.SqlPageIntake
-    METHOD store
-    AFTER INVOKE changeEach
-    IF clear(Thread.currentThread())
-    DO flag($2)
-    ENDRULE
-    """
-        + halt(type, method, "flagged($2)");
-  }
-
   private static String halt(String type, String method, String condition) {
     return """
-    RULE halt
-    CLASS dev.inorder.consumer.upstream.%s
+    RULE halt in %s
+    CLASS dev.inorder.consumer.upstream.%<s
     METHOD %s
     AT EXIT
     IF %s

@@ -3,10 +3,13 @@ package dev.inorder.system.random;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.TestSize;
+import dev.inorder.system.CodePaths;
 import dev.inorder.system.StackTest;
 import dev.inorder.system.handlers.Judge;
 import dev.inorder.system.release.Build;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,6 +48,7 @@ class RandomNetworkIT {
         TestSize.of(3 * CYCLE, CYCLE),
         rounds -> {
           network.start();
+          Set<String> paths = new HashSet<>();
           for (var round :
               Play.plan(NetworkAction.deck(network.random), CYCLE, rounds, network.random)) {
             network.links.storm();
@@ -55,7 +59,10 @@ class RandomNetworkIT {
               invariant.await(network);
             }
             network.subscribers().forEach(Subscriber::acknowledge);
+            network.peers.forEach(peer -> paths.addAll(CodePaths.takenBy(peer.node())));
           }
+          assertThat(paths)
+              .contains("feed fast", "feed general", "upstream fast", "upstream general");
           play.note("aftermath");
           Aftermath.verify(network);
           for (var invariant : NetworkInvariant.values()) {

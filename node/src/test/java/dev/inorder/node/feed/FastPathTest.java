@@ -22,7 +22,7 @@ import org.postgresql.PGNotification;
 /** A reader accepts, applies and queues in one transaction, or falls back to separate ones. */
 @SuppressWarnings("InlineFormatString") // SQL is kept in named constants.
 @Tag("proof")
-class ShortcutTest extends Network {
+class FastPathTest extends Network {
   private static final String POSTGRES = "dev.inorder.fixtures.PostgresServer#isInstalled";
   private static final String TAKE = "SELECT event_id FROM inbox.take('stock')";
   private static final String WRITERS =
@@ -83,7 +83,7 @@ class ShortcutTest extends Network {
     var idle = node(Engine.POSTGRES, "mail").start("");
     var mail = node("mail", idle.database()).start(upstreams(orders.asUpstream(BEGINNING)));
     subscribe(idle, "'order.placed'");
-    awaitShortcut(orders, mail);
+    awaitFastPath(orders, mail);
 
     eventually(() ->
         assertThat(idle.consumer("GET", "/overview?source=orders", "").status()).isEqualTo(200));
@@ -101,7 +101,7 @@ class ShortcutTest extends Network {
     var orders = orders(Engine.POSTGRES);
     var mail = reader(Engine.POSTGRES, "mail", orders, BEGINNING);
     subscribe(mail, "'order.*'");
-    awaitShortcut(orders, mail);
+    awaitFastPath(orders, mail);
     orders.append("order.placed", "A", 1);
     try (var worker = DriverManager.getConnection(mail.database().orElseThrow());
         var take = worker.prepareStatement(TAKE)) {
@@ -159,7 +159,7 @@ class ShortcutTest extends Network {
       var mail =
           node("mail", Optional.of(primary.url())).start(upstreams(orders.asUpstream(BEGINNING)));
       subscribe(mail, "'order.*'");
-      awaitShortcut(orders, mail);
+      awaitFastPath(orders, mail);
       orders.append("order.noted", "A", 1);
       eventually(
           () -> assertThat(orders.producer("/flows/A").at("/ledgers/applied").asInt()).isOne());
@@ -200,11 +200,11 @@ class ShortcutTest extends Network {
   }
 
   private void awaitWakeUp(TestNode source, TestNode reader) throws SQLException {
-    awaitShortcut(source, reader);
+    awaitFastPath(source, reader);
     try (var listener = DriverManager.getConnection(reader.database().orElseThrow());
         var statement = listener.createStatement()) {
       statement.execute("LISTEN inorder_inbox");
-      awaitShortcut(source, reader);
+      awaitFastPath(source, reader);
       eventually(() ->
           assertThat(listener.unwrap(PGConnection.class).getNotifications())
               .extracting(PGNotification::getParameter)
@@ -212,8 +212,8 @@ class ShortcutTest extends Network {
     }
   }
 
-  /** Appends and handles flows until one takes the shortcut, for which the runner must be idle. */
-  private void awaitShortcut(TestNode source, TestNode reader) {
+  /** Appends and handles flows until one takes the fast path, for which the runner must be idle. */
+  private void awaitFastPath(TestNode source, TestNode reader) {
     eventually(() -> {
       var flow = "probe" + probes++;
       source.append("order.placed", flow, 1);

@@ -1,0 +1,237 @@
+package dev.inorder.consumer.upstream;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inorder.consumer.continuity.Provenance;
+import dev.inorder.consumer.model.EventContext;
+import dev.inorder.event.EventReader;
+import dev.inorder.event.FlowId;
+import dev.inorder.event.History;
+import dev.inorder.event.Signature;
+import dev.inorder.fixtures.Engine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A reader with the fast path stores the same rows as one that has only the general path. */
+@Tag("proof")
+class FastPageTest {
+  private final Map<String, Feed.Entry> last = new HashMap<>();
+  private final List<PageReader> readers = new ArrayList<>();
+  @TempDir private Path folder;
+
+  @AfterEach
+  void close() {
+    readers.forEach(PageReader::close);
+    assertThat(readers).allSatisfy(reader -> assertThat(reader.failures).isEmpty());
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void randomPagesLeaveTheSameRowsInEveryTable(Engine engine) throws IOException {
+    open(engine);
+    var random = new Random(60);
+    List<Feed.Entry> sent = new ArrayList<>();
+    int fast = 0;
+    for (int page = 0; page < 150; page++) {
+      List<Feed.Entry> entries = new ArrayList<>();
+      for (int i = random.nextInt(4); i >= 0; i--) {
+        // Flows come and go, because a broken one stays off the fast path.
+        int number = page / 3 + random.nextInt(4);
+        var flow = "f" + number;
+        var kind =
+            number % 2 == 0 ? "log.line" : last.containsKey(flow) ? "door.passed" : "door.opened";
+        switch (random.nextInt(60)) {
+          case 0 -> next(flow, kind);
+          case 1 -> entries.add(next(flow, "door.unknown"));
+          case 2 -> entries.add(voided(next(flow, kind)));
+          case 3 -> postAhead(next(flow, kind), entries);
+          case 4, 5 ->
+              sent.stream().skip(random.nextInt(sent.size() + 1)).limit(1).forEach(entries::add);
+          default -> entries.add(next(flow, kind));
+        }
+      }
+      sent.addAll(entries);
+      fast += keep(entries.toArray(Feed.Entry[]::new)) ? 1 : 0;
+      if (page % 10 == 9) {
+        assertSameTables();
+      }
+    }
+
+    assertThat(fast).isBetween(50, 130);
+    assertThat(fast().column("SELECT seq FROM subscription_event")).hasSizeGreaterThan(200);
+    assertThat(
+            fast()
+                .column(
+                    "SELECT queued.seq FROM subscription_event AS queued JOIN effect USING (position) WHERE (effect.flow_id, effect.seq) <> (queued.flow_id, queued.seq)"))
+        .isEmpty();
+  }
+
+  static Stream<Arguments> obstacles() {
+    var changes =
+        List.of(
+            "UPDATE projection SET state = 'shut'",
+            "UPDATE projection SET last_seq = 1",
+            "UPDATE projection SET amount = 7",
+            "UPDATE projection SET history = 'sha256:0'",
+            "DELETE FROM projection WHERE flow_id = 'A'",
+            "INSERT INTO projection (flow_id, last_seq, state, held, amount, type) VALUES ('B', 1, 'open', 0, 0, 'door')",
+            "UPDATE projection_data SET data = '{\"other\":1}'",
+            "DELETE FROM projection_data",
+            "INSERT INTO parked VALUES ('A', 3, NULL, 'damaged', 0, 0, 0)",
+            "INSERT INTO stall (flow_id, seq, since) VALUES ('B', 1, '2026-01-01T00:00:00Z')",
+            "INSERT INTO typed_archive (position, event_id, flow_id, seq, body) VALUES (99, 'B-1', 'C', 1, '{}')",
+            "UPDATE inbox SET event_id = 'B-1' WHERE event_id = 'A-1'");
+    return Engine.all().stream()
+        .flatMap(engine -> changes.stream().map(sql -> Arguments.of(engine, sql)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("obstacles")
+  void rowThatTheReaderDoesNotExpectFailsTheGuard(Engine engine, String change) throws IOException {
+    assertGuardFails(engine, reader -> reader.change(change));
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void waitingEventFailsTheGuard(Engine engine) throws IOException {
+    var later = entry("B-2", "B", 2, "door.passed", History.UNKNOWN).event().orElseThrow();
+
+    assertGuardFails(
+        engine, reader -> reader.inbox.receive(List.of(later), Map.of(), Provenance.UNKNOWN));
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void changedFlowTypeFailsTheGuard(Engine engine) throws IOException {
+    assertGuardFails(
+        engine,
+        reader ->
+            reader.register(PageReader.DOOR.replace("\"passed\"", "\"hit\":\"open\",\"passed\"")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void pageOfACursorThatHasMovedIsNotStored(Engine engine) throws IOException {
+    open(engine);
+    assertThat(keep(next("A", "log.line"))).isTrue();
+    var state = fast().state();
+    fast().change("UPDATE upstream SET version = version + 1");
+    var before = fast().tables();
+
+    assertThat(fast().keep(state, List.of(next("A", "log.line")))).isEmpty();
+    assertThat(fast().tables()).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void otherHistoryAndRepeatedIdTakeTheGeneralPath(Engine engine) throws IOException {
+    open(engine);
+
+    assertThat(keep(entry("x", "A", 1, "log.line", new History("sha256:0")))).isFalse();
+    assertThat(
+            keep(
+                entry("y", "B", 1, "log.line", History.UNKNOWN),
+                entry("y", "C", 1, "log.line", History.UNKNOWN)))
+        .isFalse();
+    assertThat(fast().column("SELECT reason FROM parked ORDER BY flow_id"))
+        .containsExactly("diverged", "id_conflict");
+    assertSameTables();
+  }
+
+  /** The reader remembers flow A, and takes B for new. Nothing is applied after the change. */
+  private void assertGuardFails(Engine engine, Consumer<PageReader> change) throws IOException {
+    open(engine);
+    assertThat(keep(next("A", "door.opened"))).isTrue();
+    assertThat(keep(next("A", "door.passed"))).isTrue();
+    readers.forEach(change);
+    readers.getLast().restartWithoutFastPath();
+    var page = new Feed.Entry[] {next("A", "door.passed"), next("B", "door.opened")};
+
+    assertThat(readers).noneMatch(reader -> reader.keep(page));
+    assertSameTables();
+  }
+
+  private void open(Engine engine) throws IOException {
+    readers.add(new PageReader(engine, Files.createDirectory(folder.resolve("fast")), true));
+    readers.add(new PageReader(engine, Files.createDirectory(folder.resolve("general")), false));
+  }
+
+  private PageReader fast() {
+    return readers.getFirst();
+  }
+
+  private boolean keep(Feed.Entry... entries) {
+    var paths = readers.stream().map(reader -> reader.keep(entries)).toList();
+    readers.forEach(PageReader::settle);
+    return paths.getFirst();
+  }
+
+  private void assertSameTables() {
+    var expected = readers.getLast().tables();
+    assertThat(expected).containsKeys("effect", "projection_data", "subscription_event");
+    fast()
+        .tables()
+        .forEach((table, rows) -> assertThat(rows).as(table).isEqualTo(expected.get(table)));
+  }
+
+  /** The event reaches the inbox by another way before the page does. */
+  private void postAhead(Feed.Entry entry, List<Feed.Entry> page) {
+    var event = entry.event().orElseThrow();
+    readers.forEach(reader -> reader.inbox.receive(List.of(event), Map.of(), Provenance.UNKNOWN));
+    page.add(entry);
+  }
+
+  private Feed.Entry next(String flow, String kind) {
+    var before = Optional.ofNullable(last.get(flow));
+    long seq = before.map(Feed.Entry::seq).orElse(0L) + 1;
+    var event = entry(flow + "-" + seq, flow, seq, kind, History.UNKNOWN).event().orElseThrow();
+    var history = before.map(Feed.Entry::history).orElse(History.START).then(event);
+    last.put(flow, entry(flow + "-" + seq, flow, seq, kind, history));
+    return last.get(flow);
+  }
+
+  private static Feed.Entry entry(String id, String flow, long seq, String kind, History history) {
+    var event =
+        EventReader.readStored(
+            """
+            {"event_id":"%s","flow_id":"%s","kind":"%s","payload":{"n%d":%<d},"schema":1,"seq":%<d}\
+            """
+                .formatted(id, flow, kind, seq));
+    return new Feed.Entry(
+        new FlowId(flow),
+        seq,
+        Optional.of(event),
+        Optional.empty(),
+        history,
+        new EventContext(Optional.empty(), Optional.of(PageReader.CLOCK.instant())),
+        Optional.empty(),
+        false);
+  }
+
+  private static Feed.Entry voided(Feed.Entry entry) {
+    return new Feed.Entry(
+        entry.flow(),
+        entry.seq(),
+        entry.event(),
+        Optional.of(new Signature("ann", "a test")),
+        entry.history(),
+        entry.context(),
+        Optional.empty(),
+        false);
+  }
+}
