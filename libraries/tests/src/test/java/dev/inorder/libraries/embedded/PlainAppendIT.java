@@ -100,6 +100,7 @@ class PlainAppendIT extends Applications {
   @ValueSource(
       strings = {
         "DELETE FROM outbox.flow_type_event",
+        "UPDATE outbox.epoch SET stamp = 'other'",
         "SELECT setval('" + SEQUENCE + "', 1)",
         "UPDATE outbox.outbox_unqueued SET is_closed = true",
         "SET LOCAL TRANSACTION ISOLATION LEVEL SERIALIZABLE",
@@ -119,7 +120,7 @@ class PlainAppendIT extends Applications {
   void restoredDatabaseRefusesTheAppend() {
     warmUp();
 
-    assertThat(result("UPDATE outbox.epoch SET stamp = 'other'", sent("A"))).contains("restore");
+    assertThat(result("UPDATE outbox.epoch SET restored_at = 1, restored = 'a test', stamp = outbox.epoch_stamp(pg_current_xact_id()::xid, tableoid)", sent("A"))).contains("restore");
   }
 
   @Test
@@ -134,7 +135,7 @@ class PlainAppendIT extends Applications {
 
     assertThat(fast()).isEqualTo(before + 1);
     assertThat(List.of("C", "D", "E"))
-        .map(flow -> stored(flow).getFirst())
+        .map(flow -> stored(flow).get(0))
         .containsExactly("(1,open,door,2)", "(1,open,door,9)", "(1,open,door,9)");
   }
 
@@ -173,7 +174,7 @@ class PlainAppendIT extends Applications {
     warmUp();
 
     assertThat(raceWith("B", sent("A").withEventId("same"))).contains("event same was");
-    assertThat(stored("A").getFirst()).startsWith("(3,");
+    assertThat(stored("A").get(0)).startsWith("(3,");
   }
 
   @Test
