@@ -39,7 +39,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -115,7 +117,7 @@ public final class SqlApplier implements Applier {
     var moved = turns.stream().filter(Turn::hasMoved).toList();
     var done = moved.stream().flatMap(turn -> turn.done.stream()).toList();
     ProjectionTable.move(tx, moved.stream().collect(toMap(Turn::from, Turn::to)));
-    moved.forEach(turn -> keepTyped(tx, turn.events, lookup, Optional.empty()));
+    keepTyped(tx, moved.stream().map(Turn::events).toList(), lookup, Map.of());
     var effects = moved.stream().flatMap(turn -> turn.effects.stream()).toList();
     int started =
         SqlReservedSteps.skipped(
@@ -178,13 +180,19 @@ public final class SqlApplier implements Applier {
     EffectTable.add(tx, steps, now);
   }
 
-  /** Records the events' kinds, and returns the flow's new merged data, if it has some. */
-  static Optional<String> keepTyped(
-      Transaction tx, List<Event> applied, FlowTypeTable.Lookup types, Optional<String> knownData) {
-    applied.forEach(event -> types.markUsed(event.kind()));
-    return !applied.isEmpty() && types.of(applied.getFirst().kind()).orElseThrow().merges()
-        ? ProjectionDataTable.merge(tx, applied, knownData)
-        : Optional.empty();
+  /** Records the kinds of each flow's events, and returns the new merged data. */
+  static Map<FlowId, String> keepTyped(
+      Transaction tx,
+      Collection<List<Event>> flows,
+      FlowTypeTable.Lookup types,
+      Map<FlowId, String> knownData) {
+    flows.forEach(events -> events.forEach(event -> types.markUsed(event.kind())));
+    var merging =
+        flows.stream()
+            .filter(events ->
+                !events.isEmpty() && types.of(events.getFirst().kind()).orElseThrow().merges())
+            .toList();
+    return ProjectionDataTable.merge(tx, merging, knownData);
   }
 
   /** Decides how far a flow goes. */

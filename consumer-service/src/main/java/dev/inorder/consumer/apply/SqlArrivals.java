@@ -108,9 +108,7 @@ public final class SqlArrivals {
   public ApplyEvent.Round write(List<InboxEntry> entries, Instant now) {
     ProjectionTable.move(
         tx, moved.values().stream().collect(toMap(to -> start(to.flowId()), to -> to)));
-    events.forEach((id, ofFlow) ->
-        SqlApplier.keepTyped(tx, ofFlow, types, Optional.ofNullable(storedData.get(id)))
-            .ifPresent(data -> mergedData.put(id, data)));
+    mergedData.putAll(SqlApplier.keepTyped(tx, events.values(), types, storedData));
     SqlApplier.keepEffects(tx, steps, now);
     var runs =
         events.values().stream().map(ofFlow -> new ApplyRun(ofFlow.size(), new StepOutcome.Idle()));

@@ -5,9 +5,12 @@ import dev.inorder.consumer.model.Projection;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.storage.Snapshot;
+import dev.inorder.storage.Sql;
 import dev.inorder.storage.Transaction;
 import dev.inorder.types.MergedData;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,11 +20,10 @@ public final class ProjectionDataTable {
   private static final String FIND = "SELECT data FROM projection_data WHERE flow_id = ?";
   private static final String SIZES =
       "SELECT flow_id, octet_length(data) FROM projection_data WHERE flow_id IN (?)";
-  private static final String PUT =
-"""
-INSERT INTO projection_data (flow_id, data) VALUES (?, ?)
-ON CONFLICT (flow_id) DO UPDATE SET data = excluded.data\
-""";
+  private static final Sql PUT =
+      Sql.on(
+          "INSERT INTO projection_data (flow_id, data) %s ON CONFLICT (flow_id) DO UPDATE SET data = excluded.data",
+          "VALUES (?, ?)", "SELECT * FROM unnest(?1::text[], ?2::text[])");
 
   private ProjectionDataTable() {}
 
@@ -46,28 +48,38 @@ ON CONFLICT (flow_id) DO UPDATE SET data = excluded.data\
 
   /** Notes that a flow's data can no longer be complete. */
   public static void abandon(Transaction tx, FlowId flow) {
-    tx.defer(PUT, flow.value(), Optional.empty());
+    tx.changeEach(PUT, List.of(List.of(flow.value(), Optional.empty())));
   }
 
   /**
-   * Merges the payloads of a flow's next events, and returns the result unless that is incomplete.
+   * Merges the payloads of some flows' next events, and returns the results that are complete.
    *
-   * @param known the stored data, if the caller has it
+   * @param known the stored data of those flows whose data the caller has
    */
-  public static Optional<String> merge(Transaction tx, List<Event> events, Optional<String> known) {
-    var flow = events.getFirst().flowId().value();
-    var before =
-        events.getFirst().seq() == 1
-            ? Optional.of("{}")
-            : known.or(
-                () -> tx.find(FIND, row -> row.optionalText(1), flow).orElse(Optional.of("{}")));
-    return before
-        .flatMap(MergedData::ofStored)
-        .flatMap(merged -> {
-          events.forEach(merged::add);
-          var text = merged.text();
-          tx.defer(PUT, flow, text);
-          return text;
-        });
+  public static Map<FlowId, String> merge(
+      Transaction tx, List<List<Event>> flows, Map<FlowId, String> known) {
+    Map<FlowId, String> results = new HashMap<>();
+    List<List<?>> rows = new ArrayList<>();
+    for (var events : flows) {
+      var flow = events.getFirst().flowId();
+      var before =
+          events.getFirst().seq() == 1
+              ? Optional.of("{}")
+              : Optional.ofNullable(known.get(flow)).or(() -> stored(tx, flow));
+      before
+          .flatMap(MergedData::ofStored)
+          .ifPresent(merged -> {
+            events.forEach(merged::add);
+            var text = merged.text();
+            rows.add(List.of(flow.value(), text));
+            text.ifPresent(each -> results.put(flow, each));
+          });
+    }
+    tx.changeEach(PUT, rows);
+    return results;
+  }
+
+  private static Optional<String> stored(Snapshot view, FlowId flow) {
+    return view.find(FIND, row -> row.optionalText(1), flow.value()).orElse(Optional.of("{}"));
   }
 }

@@ -112,30 +112,33 @@ public final class SqlFastPage {
         log);
   }
 
-  /** Returns nothing if the general path must decide. */
-  Optional<StoredPage> store(SqlCursorMove move) {
+  /** Stores a page, on the general path unless it is ordinary and the guard holds. */
+  Optional<StoredPage> store(SqlCursorMove move, Supplier<Optional<StoredPage>> general) {
     var entries = move.page().entries();
     if (!move.isFromKnownSource() || !isOrdinary(entries) || System.nanoTime() - restsUntil < 0) {
-      return Optional.empty();
+      return general.get();
     }
     if (move.state().version() != version) {
       recent.clear();
     }
     version = -1;
+    Optional<StoredPage> stored;
     try {
       // The subscriptions are read first, so that the transaction needs no second connection.
       var listed = subscriptions.get();
-      var stored = inbox.database().tryWrite(tx -> write(tx, move, listed)).map(Supplier::get);
-      stored.ifPresent(ignored -> version = move.state().version() + 1);
-      return stored;
+      stored = inbox.database().tryWrite(tx -> write(tx, move, listed)).map(Supplier::get);
     } catch (CommitUnknown e) {
       throw e;
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-      // One flow must not stop the cursor. The apply loop isolates it.
+      // One flow must not stop the cursor, and the apply loop isolates it. If the general path
+      // fails too, the database is at fault instead.
+      var kept = general.get();
       restsUntil = System.nanoTime() + REST_AFTER_FAILURE.toNanos();
       failures.accept(e);
-      return Optional.empty();
+      return kept;
     }
+    stored.ifPresent(ignored -> version = move.state().version() + 1);
+    return stored.or(general);
   }
 
   private static boolean isOrdinary(List<Feed.Entry> entries) {

@@ -149,10 +149,12 @@ public final class UpstreamStore {
     var state = request.state();
     var move = new SqlCursorMove(state, page, from);
     ends.continueAt(state.version());
+    Supplier<Optional<StoredPage>> general =
+        () -> database.write(tx -> store(tx, move, request.flows()));
     var stored =
-        fast.filter(ignored -> request.flows().isEmpty())
-            .flatMap(path -> path.store(move))
-            .or(() -> database.write(tx -> store(tx, move, request.flows())));
+        fast.isPresent() && request.flows().isEmpty()
+            ? fast.get().store(move, general)
+            : general.get();
     stored.ifPresent(each -> ends.remember(state.version() + 1, each.ends()));
     next =
         stored

@@ -182,7 +182,11 @@ public final class PostgresDatabase implements Database {
 
   @Override
   public <T> Optional<T> tryWrite(Function<Transaction, Optional<T>> work) {
-    return writing(() -> transactions.tryOnce(work).flatMap(this::confirmed));
+    return writing(() ->
+        transactions
+            .tryOnce(work)
+            .filter(done -> done.result().isPresent())
+            .flatMap(this::confirmed));
   }
 
   private <T> T write(Mode mode, Function<Transaction, T> work) {

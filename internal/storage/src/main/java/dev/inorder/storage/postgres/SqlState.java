@@ -57,11 +57,6 @@ record SqlState(String code) {
     return isOfClass("40") || code.equals(UNIQUE_VIOLATION) || code.equals(STOOD_STILL);
   }
 
-  /** Whether a cast of a text failed, which is how a guard rolls its transaction back. */
-  boolean isFailedGuard() {
-    return code.equals("22P02");
-  }
-
   /** Whether only the statement was at fault, and not the storage. */
   boolean isOfTheStatement() {
     return isOfClass("21", "22", "23", "42");

@@ -2,6 +2,7 @@ package dev.inorder.storage.postgres;
 
 import dev.inorder.kit.database.CommitUnknown;
 import dev.inorder.kit.database.StorageUnavailable;
+import dev.inorder.storage.Dialect;
 import dev.inorder.storage.SqlFailure;
 import dev.inorder.storage.Transaction;
 import dev.inorder.storage.Transaction.RowsLocked;
@@ -71,11 +72,10 @@ record Transactions(
     try {
       return pool.use(connection -> attempt(connection, mode, stamp, work));
     } catch (SqlFailure e) {
-      var state = SqlState.of(e);
-      if (state.isFailedGuard() || mayPass(e)) {
+      if (String.valueOf(e.refusal().getMessage()).contains(Dialect.GUARD_FAILED) || mayPass(e)) {
         return Optional.empty();
       }
-      throw refusal(e, state);
+      throw refusal(e, SqlState.of(e));
     }
   }
 

@@ -23,8 +23,11 @@ record AppendStatement(String sql, List<String> parameters) {
       """
       guard AS MATERIALIZED (
         SELECT counter, given, (date_part('epoch', clock_timestamp()) * 1000)::bigint AS now_ms, :head::text AS head,
-          current_setting('search_path') AS path, set_config('inorder.has_position', 'on', true)
-        FROM (SELECT to_regclass(:sequence) AS counter, pg_sequence_last_value(to_regclass(:sequence)) AS given) AS own
+          current_setting('search_path') AS path
+        FROM (
+          SELECT to_regclass(:sequence) AS counter, pg_sequence_last_value(to_regclass(:sequence)) AS given,
+            set_config('inorder.has_position', 'on', true)
+        ) AS own
         WHERE CASE WHEN current_setting('transaction_isolation') <> 'serializable' AND pg_current_xact_id() IS NOT NULL THEN
           :digest = (SELECT digest FROM {schema}.flow_type WHERE type = (SELECT type FROM {schema}.flow_type_event WHERE kind = :kind LIMIT 1))
           AND (SELECT restored_at IS NULL AND stamp = {schema}.epoch_stamp(xmin, tableoid) FROM {schema}.epoch ORDER BY number DESC LIMIT 1)
@@ -39,12 +42,15 @@ record AppendStatement(String sql, List<String> parameters) {
       AND (SELECT true FROM {schema}.typed_archive WHERE event_id = :event) IS NULL\
       """;
 
-  /** A self-transition keeps the due time. */
+  /**
+   * A self-transition keeps the due time. EXISTS keeps it from reading flows after a failed guard.
+   */
   private static final String NEXT =
       """
       UPDATE {schema}.flow_state SET seq = seq + 1, state = :next::jsonb ->> state, history = {schema}.append_history(history, head, seq),
         due_at = CASE WHEN :next::jsonb ->> state = state THEN due_at ELSE now_ms + (:after::jsonb -> state)::bigint END
-      FROM guard WHERE flow_id = :flow AND type = :type AND jsonb_exists(:next::jsonb, state) AND seq = coalesce(:expected::bigint, seq) %s
+      FROM guard WHERE EXISTS (TABLE guard) AND flow_id = :flow AND type = :type
+        AND jsonb_exists(:next::jsonb, state) AND seq = coalesce(:expected::bigint, seq) %s
       RETURNING flow_id, seq, history, nextval(counter) AS taken\
       """;
 
@@ -74,14 +80,19 @@ record AppendStatement(String sql, List<String> parameters) {
       )\
       """;
 
-  /** Reading the guard first turns the trigger outbox_position off before the insert starts. */
+  /**
+   * Reading the guard first turns the trigger outbox_position off before the insert starts. That
+   * trigger would run even if nothing is inserted, and affect the application's transaction.
+   */
   private static final String RESULT = "SELECT (TABLE added) FROM guard";
 
   /** Another flow may have just taken the ID. The refusal then rolls back this flow's move. */
   private static final String RESULT_WITH_ID =
       """
-      SELECT coalesce((TABLE added), {schema}.append_refuse(409, format('event %s was just committed in another flow', :event))::bigint)
-      FROM moved\
+      SELECT (
+        SELECT coalesce((TABLE added), {schema}.append_refuse(409, format('event %s was just committed in another flow', :event::text))::bigint)
+        FROM moved
+      ) FROM guard\
       """;
 
   private static final Pattern PARAMETER = Pattern.compile("(?<![:\\w]):(\\w+)");

@@ -2,6 +2,7 @@ package dev.inorder.libraries.embedded;
 
 import static dev.inorder.libraries.embedded.Database.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.inorder.client.NewEvent;
 import dev.inorder.fixtures.PostgresServer;
@@ -15,6 +16,9 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,7 +56,12 @@ class PlainAppendIT extends Applications {
   @BeforeEach
   void start() throws IOException {
     Files.writeString(folder.resolve("flows/door.yaml"), DOOR);
-    context = start(database, "--inorder.handlers.enabled=false");
+    // Many applications set this, which leaves it to the server to find the parameters' types.
+    context =
+        start(
+            database,
+            "--inorder.handlers.enabled=false",
+            "--spring.datasource.hikari.data-source-properties.stringtype=unspecified");
   }
 
   /** The first character of its ID sends the twin's events to the function. */
@@ -120,7 +129,11 @@ class PlainAppendIT extends Applications {
   void restoredDatabaseRefusesTheAppend() {
     warmUp();
 
-    assertThat(result("UPDATE outbox.epoch SET restored_at = 1, restored = 'a test', stamp = outbox.epoch_stamp(pg_current_xact_id()::xid, tableoid)", sent("A"))).contains("restore");
+    assertThat(
+            result(
+                "UPDATE outbox.epoch SET restored_at = 1, restored = 'a test', stamp = outbox.epoch_stamp(pg_current_xact_id()::xid, tableoid)",
+                sent("A")))
+        .contains("restore");
   }
 
   @Test
@@ -159,6 +172,51 @@ class PlainAppendIT extends Applications {
     assertThat(path).isEqualTo("\"$user\", public");
     assertThat(database.rows("SELECT seq FROM outbox.outbox_log ORDER BY position"))
         .containsExactly("1", "2", "3", "4", "5");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void failedGuardLeavesTheApplicationsSequencesAlone(boolean hasId) {
+    warmUp();
+    var jdbc = context.getBean(JdbcTemplate.class);
+    jdbc.execute("ALTER SEQUENCE " + SEQUENCE + " CACHE 20; CREATE SEQUENCE own");
+    jdbc.execute("UPDATE outbox.outbox_unqueued SET is_closed = true");
+
+    var last =
+        context
+            .getBean(TransactionTemplate.class)
+            .execute(status -> {
+              jdbc.execute("SELECT nextval('own')");
+              context
+                  .getBean(InorderOutbox.class)
+                  .append(hasId ? sent("A").withEventId("x") : sent("A"));
+              return jdbc.queryForObject("SELECT currval('own')", Long.class);
+            });
+
+    assertThat(last).isOne();
+  }
+
+  @Test
+  void overlappingSerializableAppendsToOtherFlowsBothCommit() {
+    warmUp();
+    result(sent("B"));
+    var serializable = "SET LOCAL TRANSACTION ISOLATION LEVEL SERIALIZABLE";
+    var appended = new CyclicBarrier(2);
+    Function<String, Long> append =
+        flow ->
+            context
+                .getBean(TransactionTemplate.class)
+                .execute(status -> {
+                  context.getBean(JdbcTemplate.class).execute(serializable);
+                  long seq = context.getBean(InorderOutbox.class).append(sent(flow));
+                  assertThatCode(() -> appended.await(1, TimeUnit.MINUTES))
+                      .doesNotThrowAnyException();
+                  return seq;
+                });
+
+    var other = CompletableFuture.supplyAsync(() -> append.apply("B"));
+
+    assertThat(List.of(append.apply("A"), other.join())).containsExactly(4L, 2L);
   }
 
   @Test

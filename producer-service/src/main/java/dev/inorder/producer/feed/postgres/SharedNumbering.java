@@ -179,20 +179,21 @@ public final class SharedNumbering implements Numbering {
 
   @Override
   public Progress poll(boolean isExpected) {
-    var known = end;
     if (!isExpected) {
       var state = peek();
+      end = Optional.of(state.end());
       if (isNumbered(state)) {
-        end = Optional.of(state.end());
         return Progress.to(state.head);
       }
-      known = Optional.of(state.end());
     }
     synchronized (lock) {
+      var known = end;
       var fast =
           known
               .filter(ignored -> sweep.due().isEmpty())
-              .flatMap(from -> SqlNextRun.numberAndRead(database, from));
+              .flatMap(from -> SqlNextRun.numberAndRead(database, from))
+              // The news that was just seen may be an archived event, which only numberAll finds.
+              .filter(next -> isExpected || next.end().number() > known.orElseThrow().number());
       fast.ifPresent(next -> end = Optional.of(next.end()));
       return fast.map(SqlNextRun::progress).orElseGet(() -> Progress.to(numberAll()));
     }

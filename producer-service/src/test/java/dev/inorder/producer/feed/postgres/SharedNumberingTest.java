@@ -1,6 +1,7 @@
 package dev.inorder.producer.feed.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.producer.feed.Numbering;
@@ -174,14 +175,19 @@ class SharedNumberingTest {
     var slow = append(open(), "slow");
     append(open(), "a").commit();
     numbering.catchUp();
-    append(open(), "b").commit();
-    assertThat(numbering.poll(true).read()).isPresent();
+    // Another test's transaction that ends on the same server also fails the guard.
+    var session = open();
+    await()
+        .until(() -> {
+          append(session, "b" + numbered().size()).commit();
+          return numbering.poll(true).read().isPresent();
+        });
 
     slow.commit();
     append(slow, "next").commit();
 
-    assertThat(numbering.poll(true)).isEqualTo(Numbering.Progress.to(4));
-    assertThat(numbered()).containsExactly("a", "b", "slow", "next");
+    assertThat(numbering.poll(true).read()).isEmpty();
+    assertThat(numbered()).endsWith("slow", "next");
   }
 
   @Test
