@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  * remembers of the flows, and then accepts, applies and queues the events in one round trip, behind
  * a guard that checks its memory (decision 0060).
  */
+@SuppressWarnings("InlineFormatString") // SQL is kept in named constants.
 public final class SqlFastPage {
   /**
    * Continues the cursor's UPDATE. The tables must have exactly the ?13 facts ?12 about the flows

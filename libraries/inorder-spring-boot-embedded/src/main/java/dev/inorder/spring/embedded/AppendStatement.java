@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
  *
  * @param parameters the name of each, in their order
  */
+@SuppressWarnings("InlineFormatString") // SQL is kept in named constants.
 record AppendStatement(String sql, List<String> parameters) {
   /**
    * This has no row if a guard fails. It comes first, because a migration locks {@code flow_type}
