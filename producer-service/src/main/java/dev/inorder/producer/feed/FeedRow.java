@@ -9,8 +9,6 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.Signature;
 import dev.inorder.event.StoredBody;
 import dev.inorder.event.TraceParent;
-import dev.inorder.producer.store.FlowBaseTable;
-import dev.inorder.storage.Row;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -32,36 +30,6 @@ public record FeedRow(
     Optional<Instant> committedAt,
     Optional<String> trace,
     Optional<String> type) {
-  static FeedRow of(FlowBaseTable.NumberedBase stored) {
-    var base = stored.base();
-    var event = base.event();
-    return new FeedRow(
-        stored.position(),
-        event.eventId().value(),
-        base.flowId().value(),
-        base.seq(),
-        event.bytes(),
-        Optional.of(event.body()),
-        base.history().digest(),
-        Optional.empty(),
-        Optional.empty(),
-        base.type());
-  }
-
-  public static FeedRow read(Row row) {
-    return new FeedRow(
-        row.integer("position"),
-        row.text("event_id"),
-        row.text("flow_id"),
-        row.integer("seq"),
-        row.integer("bytes"),
-        row.optionalText("body"),
-        row.optionalText("history"),
-        row.time("committed_at"),
-        row.optionalText("traceparent"),
-        row.optionalText("type"));
-  }
-
   /**
    * What a reader gets for this row, which must name a flow.
    *

@@ -12,6 +12,7 @@ import dev.inorder.producer.model.TypeFilter;
 import dev.inorder.producer.store.FeedRunTable;
 import dev.inorder.producer.store.FlowBaseTable;
 import dev.inorder.producer.store.FlowTable;
+import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Sql;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Collects the events of one page from the outbox and its archive, within the page's limits. */
-final class SqlFeedEvents {
+public final class SqlFeedEvents {
   /** How much of the bodies is read before it is known which of them fit into the page. */
   private static final int READ_AHEAD_BYTES = 2 * FeedLimits.PAGE_BYTES;
 
@@ -86,6 +87,37 @@ final class SqlFeedEvents {
     this.pastTypes = pastTypes;
   }
 
+  private static FeedRow rowOf(FlowBaseTable.NumberedBase stored) {
+    var base = stored.base();
+    var event = base.event();
+    return new FeedRow(
+        stored.position(),
+        event.eventId().value(),
+        base.flowId().value(),
+        base.seq(),
+        event.bytes(),
+        Optional.of(event.body()),
+        base.history().digest(),
+        Optional.empty(),
+        Optional.empty(),
+        base.type());
+  }
+
+  /** Reads a row with the columns of {@link #ROWS}. */
+  public static FeedRow read(Row row) {
+    return new FeedRow(
+        row.integer("position"),
+        row.text("event_id"),
+        row.text("flow_id"),
+        row.integer("seq"),
+        row.integer("bytes"),
+        row.optionalText("body"),
+        row.optionalText("history"),
+        row.time("committed_at"),
+        row.optionalText("traceparent"),
+        row.optionalText("type"));
+  }
+
   /**
    * Adds the feed's events and bases after a number, and returns the last number that is covered.
    */
@@ -97,7 +129,7 @@ final class SqlFeedEvents {
         view.map(
             ROWS_AT.in(view),
             row -> row.integer("position"),
-            FeedRow::read,
+            SqlFeedEvents::read,
             slots.stream().map(FeedRunTable.Slot::position).toList(),
             READ_AHEAD_BYTES / slots.size());
     var found = new TreeMap<Long, Optional<FeedRow>>();
@@ -105,7 +137,7 @@ final class SqlFeedEvents {
     // A number without a row is a deleted event, and the reader gets its flow's base instead.
     if (rows.size() < found.lastKey() - after) {
       var bases = FlowBaseTable.inFeed(view, after, found.lastKey(), request.limit());
-      bases.forEach(base -> found.put(base.number(), Optional.of(FeedRow.of(base))));
+      bases.forEach(base -> found.put(base.number(), Optional.of(rowOf(base))));
       if (bases.size() == request.limit()) {
         found.tailMap(bases.getLast().number(), false).clear();
       }
@@ -136,7 +168,8 @@ final class SqlFeedEvents {
             found -> isPast(found.type()) && FeedRunTable.numberOf(view, id, found.seq()) <= cursor)
         .ifPresent(found ->
             ofPastTypes.addAll(
-                view.list(ROWS_OF_FLOW, FeedRow::read, id.value(), 0, found.seq(), found.seq())));
+                view.list(
+                    ROWS_OF_FLOW, SqlFeedEvents::read, id.value(), 0, found.seq(), found.seq())));
     var flow = any.filter(found -> request.reads(found.type().orElse("")));
     long end =
         FeedRunTable.last(
@@ -144,14 +177,14 @@ final class SqlFeedEvents {
     ends.put(id, end);
     if (end > afterSeq) {
       var base = FlowBaseTable.find(view, id).filter(stored -> stored.base().seq() > afterSeq);
-      base.map(FeedRow::of).ifPresent(this::add);
+      base.map(SqlFeedEvents::rowOf).ifPresent(this::add);
       long next = base.map(stored -> stored.base().seq()).orElse(afterSeq) + 1;
       long first = FlowBaseTable.covering(view, id, next).orElse(next);
       long last = Math.min(end, first - 1 + Math.max(1, request.limit() / request.flows().size()));
       view
           .list(
               ROWS_OF_FLOW,
-              FeedRow::read,
+              SqlFeedEvents::read,
               id.value(),
               READ_AHEAD_BYTES / request.limit(),
               first,

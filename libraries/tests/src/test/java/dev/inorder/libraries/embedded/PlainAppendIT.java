@@ -202,21 +202,22 @@ class PlainAppendIT extends Applications {
     result(sent("B"));
     var serializable = "SET LOCAL TRANSACTION ISOLATION LEVEL SERIALIZABLE";
     var appended = new CyclicBarrier(2);
-    Function<String, Long> append =
+    Function<String, String> append =
         flow ->
-            context
-                .getBean(TransactionTemplate.class)
-                .execute(status -> {
-                  context.getBean(JdbcTemplate.class).execute(serializable);
-                  long seq = context.getBean(InorderOutbox.class).append(sent(flow));
-                  assertThatCode(() -> appended.await(1, TimeUnit.MINUTES))
-                      .doesNotThrowAnyException();
-                  return seq;
-                });
+            flow
+                + context
+                    .getBean(TransactionTemplate.class)
+                    .execute(status -> {
+                      context.getBean(JdbcTemplate.class).execute(serializable);
+                      long seq = context.getBean(InorderOutbox.class).append(sent(flow));
+                      assertThatCode(() -> appended.await(1, TimeUnit.MINUTES))
+                          .doesNotThrowAnyException();
+                      return seq;
+                    });
 
     var other = CompletableFuture.supplyAsync(() -> append.apply("B"));
 
-    assertThat(List.of(append.apply("A"), other.join())).containsExactly(4L, 2L);
+    assertThat(List.of(append.apply("A"), other.join())).containsExactly("A4", "B2");
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.inorder.producer.feed.FeedRow;
 import dev.inorder.producer.feed.FeedStore;
 import dev.inorder.producer.feed.FeedTail;
 import dev.inorder.producer.feed.Numbering.Progress;
+import dev.inorder.producer.feed.SqlFeedEvents;
 import dev.inorder.producer.model.FeedPoint;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Row;
@@ -113,7 +114,7 @@ record SqlNextRun(FeedEnd end, Progress progress) {
       lastPosition = row.integer("last_position");
       row.optionalText("version").ifPresent(text -> version = text);
       if (row.integer("place") > 0) {
-        var event = FeedRow.read(row);
+        var event = SqlFeedEvents.read(row);
         areOrdinary &= event.type().isPresent() && !row.flag("may_be_voided");
         rows.add(event);
       }
