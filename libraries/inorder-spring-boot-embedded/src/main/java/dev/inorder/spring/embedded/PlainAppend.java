@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Runs an {@link AppendStatement}, with the transitions and timeouts of the event's kind. */
+@SuppressWarnings("InlineFormatString") // SQL is kept in named constants.
 final class PlainAppend {
   /** Such an ID needs no escapes in the event's body. */
   private static final Pattern PLAIN_ID = Pattern.compile("[0-9A-Za-z][ !#-\\[\\]-~]{0,254}");
