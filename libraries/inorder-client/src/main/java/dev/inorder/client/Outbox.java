@@ -267,7 +267,7 @@ public final class Outbox {
       var seq =
           validated == null
               ? OptionalLong.empty()
-              : fast.append(connection, checked.validated(schema.value(), validated, event));
+              : fast.append(connection, checked.validated(schema.quoted(), validated, event));
       return seq.isPresent()
           ? Long.toString(seq.getAsLong())
           : callFunction(connection, event, checked, validated == null ? null : validated.digest());

@@ -16,7 +16,7 @@ public interface FastAppend {
   /**
    * An event that is valid according to a definition, which may be outdated.
    *
-   * @param outbox the name of the producer's schema, without quotes
+   * @param outbox the name of the producer's schema, in quotes
    * @param payload in canonical form
    */
   record Validated(

@@ -2,6 +2,7 @@ package dev.inorder.spring.embedded;
 
 import dev.inorder.client.internal.FastAppend.Validated;
 import dev.inorder.event.EventId;
+import dev.inorder.event.Limits;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -21,8 +22,6 @@ final class PlainAppend {
 
   /** With this many characters of three bytes each, the event cannot exceed its limit. */
   private static final int PAYLOAD_CHARACTERS = 86_000;
-
-  private static final int LAST_SCHEMA = 65_535;
 
   /** A stream can have any number of kinds. */
   private static final int CACHED_STEPS = 10_000;
@@ -53,7 +52,7 @@ final class PlainAppend {
 
   static boolean covers(Validated event) {
     return event.schema() >= 1
-        && event.schema() <= LAST_SCHEMA
+        && event.schema() <= Limits.LARGEST_SCHEMA
         && event.payload().length() <= PAYLOAD_CHARACTERS
         && PLAIN_ID.matcher(event.flowId()).matches()
         && (event.eventId() == null || PLAIN_ID.matcher(event.eventId()).matches());
@@ -90,7 +89,7 @@ final class PlainAppend {
     if (!mayBeFirst && !mayBeNext) {
       return OptionalLong.empty();
     }
-    var schema = quoted(event.outbox());
+    var schema = event.outbox();
     var append =
         AppendStatement.of(
             new AppendStatement.Variant(schema, mayBeFirst, mayBeNext, event.eventId() != null));
@@ -129,7 +128,7 @@ final class PlainAppend {
 
   private static Optional<Step> findStep(Connection connection, Validated event)
       throws SQLException {
-    try (var query = connection.prepareStatement(STEP.formatted(quoted(event.outbox())))) {
+    try (var query = connection.prepareStatement(STEP.formatted(event.outbox()))) {
       query.setString(1, event.kind());
       query.setString(2, event.type().name());
       query.setString(3, event.type().digest());
@@ -161,9 +160,5 @@ final class PlainAppend {
         + ",\"schema\":"
         + event.schema()
         + ",\"seq\":";
-  }
-
-  private static String quoted(String name) {
-    return '"' + name.replace("\"", "\"\"") + '"';
   }
 }

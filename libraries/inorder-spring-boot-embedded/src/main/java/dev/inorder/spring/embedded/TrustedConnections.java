@@ -33,7 +33,7 @@ final class TrustedConnections implements FastAppend {
       """
       SELECT pg_catalog.pg_get_serial_sequence(pg_catalog.format('%I.outbox_log', nspname), 'position')
       FROM pg_catalog.pg_proc AS append JOIN pg_catalog.pg_namespace AS own ON own.oid = pronamespace
-      WHERE proname = 'append_validated' AND nspname = ?
+      WHERE proname = 'append_validated' AND own.oid = pg_catalog.to_regnamespace(?)
         AND pg_catalog.has_schema_privilege(own.oid, 'USAGE') AND pg_catalog.has_function_privilege(append.oid, 'EXECUTE')
         AND EXISTS (SELECT FROM pg_catalog.pg_class WHERE relname = 'outbox_unqueued' AND relnamespace = own.oid)
         AND NOT EXISTS (
