@@ -16,13 +16,16 @@ import java.util.SequencedMap;
 public final class RecentFlows {
   private static final int FLOWS = 2_000;
 
+  /** A stream can have any number of kinds. */
+  private static final int KINDS = 10_000;
+
   /** Larger merged data is read again. */
   private static final int DATA_CHARACTERS = 2_000;
 
   private final SequencedMap<FlowId, Flow> flows = new LinkedHashMap<>();
 
   /** The digest of the flow type, for kinds that have had an event. */
-  final Map<Kind, String> usedKinds = new HashMap<>();
+  private final Map<Kind, String> usedKinds = new HashMap<>();
 
   /** A flow's projection, and its merged data if that is known. */
   record Flow(Projection projection, Optional<String> data) {}
@@ -38,6 +41,17 @@ public final class RecentFlows {
 
   Optional<Flow> find(FlowId id) {
     return Optional.ofNullable(flows.get(id));
+  }
+
+  Optional<String> digestIfUsed(Kind kind) {
+    return Optional.ofNullable(usedKinds.get(kind));
+  }
+
+  void putUsed(Kind kind, String digest) {
+    if (usedKinds.size() >= KINDS) {
+      usedKinds.clear();
+    }
+    usedKinds.put(kind, digest);
   }
 
   void put(Projection flow, Optional<String> data) {

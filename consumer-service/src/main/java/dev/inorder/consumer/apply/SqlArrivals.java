@@ -99,9 +99,9 @@ public final class SqlArrivals {
   }
 
   public Expected expected() {
-    var byName =
+    var byDigest =
         kinds.values().stream().collect(toMap(FlowType::digest, type -> type, (a, _) -> a));
-    return new Expected(stored.values(), byName.values(), storedData);
+    return new Expected(stored.values(), byDigest.values(), storedData);
   }
 
   /** Writes the projections and effects. The caller announces the round once it has committed. */
@@ -122,7 +122,7 @@ public final class SqlArrivals {
   /** Remembers what was written, for the next page. */
   public void committed() {
     moved.forEach((id, flow) -> recent.put(flow, Optional.ofNullable(mergedData.get(id))));
-    kinds.forEach((kind, type) -> recent.usedKinds.put(kind, type.digest()));
+    kinds.forEach((kind, type) -> recent.putUsed(kind, type.digest()));
   }
 
   private Projection start(FlowId flow) {
@@ -130,8 +130,8 @@ public final class SqlArrivals {
   }
 
   private Optional<FlowType> typeOf(Kind kind) {
-    if (!kinds.containsKey(kind) && recent.usedKinds.containsKey(kind)) {
-      types.putUsed(kind, recent.usedKinds.get(kind));
+    if (!kinds.containsKey(kind)) {
+      recent.digestIfUsed(kind).ifPresent(digest -> types.putUsed(kind, digest));
     }
     var type = types.of(kind).filter(ignored -> kind.type().isPresent());
     type.ifPresent(each -> kinds.put(kind, each));

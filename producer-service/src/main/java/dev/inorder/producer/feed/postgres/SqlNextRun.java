@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param end where the feed ends afterwards
  */
 record SqlNextRun(FeedEnd end, Progress progress) {
-  /** Readers ask for at least this many events in a page, unless a proxy limits them. */
+  /** A run is served whole, so it must not exceed the page that most readers ask for. */
   private static final int EVENTS = 500;
 
   /**
