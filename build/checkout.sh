@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Sourced by ./inorder in a checkout: builds the jars and class archives that a command needs.
+set -o pipefail
 : "${home:?}" "${java:?}"
 
 services=(producer-service consumer-service relay-worker)
