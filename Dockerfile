@@ -4,14 +4,9 @@
 FROM maven:3.10-eclipse-temurin-25 AS jdk
 
 
-# Java without its desktop, its tools and its compiler: a third of the size. The rest is there for what
-# libraries, agents and Kafka's logins may ask for.
 FROM jdk AS java
-RUN "$JAVA_HOME/bin/jlink" --output /java --ignore-modified-runtime \
-      --no-man-pages --no-header-files --compress zip-6 \
-      --add-modules java.instrument,java.logging,java.management,java.naming,java.net.http,java.sql \
-      --add-modules java.security.jgss,jdk.crypto.ec,jdk.jfr,jdk.management,jdk.unsupported,jdk.zipfs \
-      --add-modules jdk.net,jdk.security.auth,jdk.security.jgss
+COPY build/jlink-options /
+RUN "$JAVA_HOME/bin/jlink" @/jlink-options --output /java
 
 
 FROM jdk AS build

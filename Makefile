@@ -110,8 +110,10 @@ examples: libraries payments ## build and test the example applications; needs n
 payments:
 	build/typescript examples/payment-service
 
-packages: ## write the Python and TypeScript packages to target/packages; needs npm, and Python's build and hatchling
+packages: dist ## write the pip and npm packages and the self-contained archive to target/packages; needs npm, and Python's build and hatchling
 	build/packages
+	"$${INORDER_PYTHON:-python3}" build/node-packages
+	@find target/packages -type f | sort
 
 typescript: ## generate TypeScript clients and use them against the built services; needs npm
 	testing/typescript-client/run

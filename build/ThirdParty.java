@@ -21,6 +21,9 @@ class ThirdParty {
       The jar of `re2j` carries no licence, so its text (BSD-3-Clause) is [below](#re2j).
 
       The container images also contain parts of Debian (licences in `/usr/share/doc/*/copyright`) and OpenJDK (in `/opt/java/legal`).
+      The packages `inorder-node` and the self-contained archives contain parts of OpenJDK, under GPL-2.0 with the Classpath Exception.
+      Their folder `runtime/legal` has its licences, and the file `release` there names its source code.
+      In them, the native libraries are removed from the jar of `sqlite-jdbc`, and the one for their platform lies beside it.
 
       | library | version | licences |
       | --- | --- | --- |

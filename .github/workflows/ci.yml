@@ -176,7 +176,7 @@ jobs:
       - run: .github/install-maven
       - run: pip install -r libraries/python/tests/requirements.txt
       - run: make packages
-      - run: mvn -B verify -Pproof -pl testing/system-tests -am -Dtest=None -Dit.test='PackagesIT,Python*IT,TypeScript*IT,TestKitsIT'
+      - run: mvn -B verify -Pproof -pl testing/system-tests -am -Dtest=None -Dit.test='InstallIT,PackagesIT,Python*IT,TypeScript*IT,TestKitsIT'
 
   lint:
     runs-on: ubuntu-24.04

@@ -12,8 +12,69 @@ jobs:
   test:
     uses: ./.github/workflows/ci.yml
 
-  maven:
+  dist:
     needs: test
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - run: .github/install-maven
+      - run: build/prepare-release "$GITHUB_REF_NAME" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+      # That script needs GNU sed, so the next job applies its changes as a patch.
+      - run: mkdir -p target && git diff >target/release.patch
+      # Without the repository, the changed POMs do not mark the commit as dirty.
+      - run: rm -rf .git && REVISION=$GITHUB_SHA make dist
+      - uses: actions/upload-artifact@v7
+        with:
+          name: dist
+          path: |
+            target/inorder-*.tar.gz
+            target/release.patch
+
+  # jlink makes a runtime only for the platform that it runs on.
+  node:
+    needs: dist
+    strategy:
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm, macos-15, macos-15-intel]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.14"
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
+      - uses: actions/download-artifact@v8
+        with:
+          name: dist
+          path: target
+      - run: git apply target/release.patch
+      - run: pip install build hatchling && python build/node-packages
+      - name: Run the demo from the wheel
+        working-directory: ${{ runner.temp }}
+        run: pip install "$GITHUB_WORKSPACE"/target/packages/python/*.whl && inorder demo
+      - uses: actions/upload-artifact@v7
+        with:
+          name: node-${{ matrix.runner }}
+          path: target/packages
+
+  maven:
+    needs: node
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     environment: release
@@ -53,8 +114,16 @@ jobs:
         with:
           persist-credentials: false
       - run: build/prepare-release "$GITHUB_REF_NAME" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
-      - run: pipx run build --outdir dist libraries/python
+      - uses: actions/download-artifact@v8
+        with: &node-packages
+          pattern: node-*
+          path: target/packages
+          merge-multiple: true
+      - run: pipx run build --outdir target/packages/python libraries/python
       - uses: pypa/gh-action-pypi-publish@release/v1
+        with:
+          packages-dir: target/packages/python
+          skip-existing: true # A rerun continues after the files that were uploaded.
 
   npm:
     needs: maven
@@ -72,8 +141,17 @@ jobs:
         with:
           node-version: 26
       - run: build/prepare-release "$GITHUB_REF_NAME" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
-      - run: npm ci --no-audit --no-fund && npm publish
+      - uses: actions/download-artifact@v8
+        with: *node-packages
+      - run: npm ci --no-audit --no-fund && npm pack --pack-destination ../../target/packages
         working-directory: libraries/typescript
+      # Each package follows those that it depends on. A rerun continues after the published ones.
+      - name: Publish the packages
+        run: |
+          version=${GITHUB_REF_NAME#v}
+          for name in inorder-node-{linux,darwin}-{x64,arm64} inorder-node inorder; do
+            npm view "$name@$version" version | grep -q . || npm publish "./target/packages/$name-$version.tgz"
+          done
 
   images:
     needs: maven
@@ -109,25 +187,19 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
+        with: *node-packages
+      - uses: actions/download-artifact@v8
         with:
-          persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-      - run: .github/install-maven
-      - run: build/prepare-release "$GITHUB_REF_NAME" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
-      # Without the repository, the changed POMs do not mark the commit as dirty.
-      - run: rm -rf .git && REVISION=$GITHUB_SHA make dist
+          name: dist
+          path: target/packages
       - name: Draft the release
-        working-directory: target
+        working-directory: target/packages
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
         run: |
-          package=inorder-${GITHUB_REF_NAME#v}.tar.gz
-          sha256sum "$package" >SHA256SUMS
-          gh release create "$GITHUB_REF_NAME" "$package" SHA256SUMS --draft --verify-tag \
+          sha256sum inorder-*.tar.gz >SHA256SUMS
+          gh release create "$GITHUB_REF_NAME" inorder-*.tar.gz SHA256SUMS --draft --verify-tag \
             --title "Inorder ${GITHUB_REF_NAME#v}" \
             --notes "See the [changelog]($GITHUB_SERVER_URL/$GH_REPO/blob/$GITHUB_REF_NAME/CHANGELOG.md)."

@@ -1,13 +1,9 @@
 """The tests need the node that PackagesIT starts, in DATABASE_URL, PRODUCER_URL and CONSUMER_URL."""
 
-import base64
-import hmac
-import importlib.util
 import os
 import sys
 import threading
 import time
-import types
 import uuid
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
@@ -17,22 +13,7 @@ import pytest
 
 import inorder
 
-
-class StandInWebhook:
-    """Takes the place of the Standard Webhooks library, which conda-forge lacks, unless that is installed."""
-
-    def __init__(self, secret):
-        self.key = base64.b64decode(secret.removeprefix("whsec_"))
-
-    def verify(self, body, headers):
-        signed = f"{headers['webhook-id']}.{headers['webhook-timestamp']}.".encode() + body
-        signature = "v1," + base64.b64encode(hmac.digest(self.key, signed, "sha256")).decode()
-        assert signature in headers["webhook-signature"].split()
-        assert abs(time.time() - int(headers["webhook-timestamp"])) <= 300
-
-
-if not importlib.util.find_spec("standardwebhooks"):
-    sys.modules["standardwebhooks"] = types.SimpleNamespace(Webhook=StandInWebhook)
+sys.path.append(os.path.join(os.path.dirname(__file__), "stand_in"))  # An installed library comes first.
 
 
 @pytest.fixture

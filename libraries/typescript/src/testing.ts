@@ -1,6 +1,7 @@
 // Tests appends and handlers on a PostgreSQL database of their own, without a node.
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { inspect } from 'node:util';
 import { Client, type ClientConfig } from 'pg';
 import { InorderError, translated } from './errors.js';
@@ -19,13 +20,24 @@ export interface DeliverOptions {
 /** A worker with any ORM. */
 type AnyWorker = Pick<Worker, 'subscription' | 'start'>;
 
-const NO_COMMAND = 'The tests need the command inorder on the PATH, or INORDER_TEST_SCRIPT naming a file with the output of '
-  + 'inorder schema --test';
+const NO_COMMAND = 'The tests need the package inorder-node, the command inorder on the PATH, or INORDER_TEST_SCRIPT naming '
+  + 'a file with the output of inorder schema --test';
 /** In a checkout, the command may have to build first. */
 const COMMAND_MS = 600_000;
 const HANDLED_LIMIT = 1000;
 
 let script: string | undefined;
+
+/** Prefers the command of the package inorder-node, which is on the PATH only under npm. */
+function command(): string {
+  const load = createRequire(__filename);
+  try {
+    load.resolve('inorder-node');
+  } catch {
+    return 'inorder';
+  }
+  return (load('inorder-node') as { command(): string }).command();
+}
 
 function setUpScript(): string {
   const saved = process.env.INORDER_TEST_SCRIPT;
@@ -35,7 +47,7 @@ function setUpScript(): string {
   }
   // Jest gives a test its own process.env, which a child process gets only if it is passed.
   const options = { encoding: 'utf8', env: process.env, timeout: COMMAND_MS, maxBuffer: 2 ** 28 } as const;
-  const { error, status, stdout, stderr } = spawnSync('inorder', ['schema', '--test'], options);
+  const { error, status, stdout, stderr } = spawnSync(command(), ['schema', '--test'], options);
   if (error) throw new InorderError(`${NO_COMMAND} (${error.message})`);
   if (status !== 0) throw new InorderError(`inorder schema --test failed in ${process.cwd()}: ${stderr.trim()}`);
   return stdout;

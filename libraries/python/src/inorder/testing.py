@@ -1,9 +1,11 @@
 """Tests appends and handlers on a PostgreSQL database of their own, without a node."""
 
 import asyncio
+import importlib.util
 import json
 import os
 import subprocess
+import sys
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager
 from dataclasses import replace
@@ -29,8 +31,8 @@ _APPENDED = """SELECT to_json(event)::text FROM (
 _DELIVER = "SELECT inorder_test.deliver(:source, :flow_id, :kind, :payload, CAST(:schema AS integer), :event_id)"
 _TAKE = "SELECT * FROM inorder_test.take(:name, string_to_array(:kinds, ' '))"
 _NO_COMMAND = (
-    "The tests need the command inorder on the PATH, or INORDER_TEST_SCRIPT naming a file with the output of"
-    " inorder schema --test"
+    "The tests need the package inorder[node], the command inorder on the PATH, or INORDER_TEST_SCRIPT naming a file"
+    " with the output of inorder schema --test"
 )
 _COMMAND_SECONDS = 600  # In a checkout, the command may have to build first.
 _HANDLED_LIMIT = 1000
@@ -43,8 +45,9 @@ def set_up_script() -> str:
     if saved := os.environ.get("INORDER_TEST_SCRIPT"):
         content = Path(saved).read_bytes()
         return content.decode("utf-16" if content.startswith(b"\xff\xfe") else "utf-8-sig")
+    inorder = [sys.executable, "-m", "inorder_node"] if importlib.util.find_spec("inorder_node") else ["inorder"]
     try:
-        command = ["inorder", "schema", "--test"]
+        command = [*inorder, "schema", "--test"]
         result = subprocess.run(command, capture_output=True, encoding="utf-8", timeout=_COMMAND_SECONDS, check=False)
     except FileNotFoundError as error:
         raise InorderError(_NO_COMMAND) from error

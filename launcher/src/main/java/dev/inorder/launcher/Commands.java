@@ -15,6 +15,7 @@ import dev.inorder.launcher.flow.OutboxCommand;
 import dev.inorder.launcher.flow.ProjectionCommand;
 import dev.inorder.launcher.flow.TailCommand;
 import dev.inorder.launcher.flow.TypesCommand;
+import dev.inorder.launcher.init.InitCommand;
 import dev.inorder.launcher.network.ReadersCommand;
 import dev.inorder.launcher.network.UpstreamsCommand;
 import dev.inorder.launcher.recovery.InterventionCommand;
@@ -44,7 +45,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 final class Commands {
   private static final List<Group> GROUPS =
       List.of(
-          new Group("Run the services", "node up demo producer consumer relay"),
+          new Group("Run the services", "init node up demo producer consumer relay"),
           new Group(
               "Work with running services",
               "advance types flow explain tail outbox inbox projection subscriptions topics listen readers upstreams"),
@@ -82,6 +83,7 @@ final class Commands {
 
   private static Object command(String name) {
     return switch (name) {
+      case "init" -> new InitCommand();
       case "node" -> node();
       case "up" -> new UpCommand();
       case "demo" -> new DemoCommand();

@@ -25,7 +25,7 @@ public final class NodeFile {
 
   static final List<String> PORTS = List.of("producer", "consumer", "console");
 
-  private static final List<String> FILE_NAMES =
+  public static final List<String> FILE_NAMES =
       List.of("inorder.yaml", "inorder.yml", "inorder.json");
   private static final List<String> KEYS =
       List.of(

@@ -39,7 +39,7 @@ class KafkaLoginIT {
 
   @BeforeAll
   static void install(@TempDir Path prefix, @TempDir Path files) throws Exception {
-    installed = new UnpackedPackage(prefix);
+    installed = UnpackedPackage.plain(prefix);
     broker = new LoginBroker(files);
   }
 

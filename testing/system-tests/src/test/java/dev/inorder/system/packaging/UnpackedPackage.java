@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** The result of {@code make dist}: read-only, behind a symlink, without Maven or a checkout. */
+/** An unpacked archive: read-only, behind a symlink, without Maven or a checkout. */
 final class UnpackedPackage implements AutoCloseable {
   /** The first repository is a snapshot, so that uncommitted changes are tested too. */
-  private static final String INSTALL =
+  private static final String BUILD =
       """
       git init -q --bare origin
       git --git-dir=origin --work-tree="$1" add -A
@@ -24,23 +24,38 @@ final class UnpackedPackage implements AutoCloseable {
         -c commit.gpgSign=false commit -qm Snapshot
       git clone -q "file://$PWD/origin" clone
       make -C clone dist
-      mkdir 'my apps' path
-      tar -xzf clone/target/inorder-*.tar.gz -C 'my apps' --strip-components=1
+      mv clone/target/inorder-*.tar.gz archive
       rm -rf origin clone
+      """;
+
+  private static final String UNPACK =
+      """
+      mkdir 'my apps' path
+      tar -xzf archive -C 'my apps' --strip-components=1
       chmod -R a-w 'my apps'
-      ln -s '../my apps/bin/inorder' $(type -P bash dirname locale readlink) path
+      ln -s '../my apps/bin/inorder' $(type -P $2) path
       """;
 
   private final Path folder;
   private final List<Process> started = new ArrayList<>();
 
-  UnpackedPackage(Path folder) throws IOException, InterruptedException {
+  private UnpackedPackage(Path folder, String script, String programs)
+      throws IOException, InterruptedException {
     this.folder = folder;
-    launch(
-            new ProcessBuilder(
-                    "bash", "-ec", INSTALL, "install", StackTest.HOME.toRealPath().toString())
-                .directory(folder.toFile()))
-        .awaitExit(0);
+    var checkout = StackTest.HOME.toRealPath().toString();
+    var builder = new ProcessBuilder("bash", "-ec", script + UNPACK, "install", checkout, programs);
+    launch(builder.directory(folder.toFile())).awaitExit(0);
+  }
+
+  /** The result of {@code make dist}, which uses the tests' Java. */
+  static UnpackedPackage plain(Path folder) throws IOException, InterruptedException {
+    return new UnpackedPackage(folder, BUILD, "bash locale readlink");
+  }
+
+  /** The archive of {@code make packages}, without Java or Bash. */
+  static UnpackedPackage selfContained(Path folder) throws IOException, InterruptedException {
+    return new UnpackedPackage(
+        folder, "ln -s \"$1\"/target/packages/inorder-*.tar.gz archive\n", "readlink");
   }
 
   /** A process, and the file with its output. */
@@ -51,6 +66,12 @@ final class UnpackedPackage implements AutoCloseable {
       assertThat(ended).as(output).isTrue();
       assertThat(process.exitValue()).as(output).isEqualTo(code);
       return output;
+    }
+
+    void awaitOutput(String text) {
+      StackTest.await()
+          .atMost(Duration.ofMinutes(2))
+          .untilAsserted(() -> assertThat(log).content().contains(text));
     }
 
     /** Waits until a service listens, and returns its URL. */
@@ -75,7 +96,9 @@ final class UnpackedPackage implements AutoCloseable {
     builder.environment().clear();
     builder.environment().putAll(settings);
     builder.environment().put("PATH", folder.resolve("path").toString());
-    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    if (!Files.exists(home().resolve("runtime"))) {
+      builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    }
     return launch(builder.directory(workingFolder.toFile()));
   }
 

@@ -12,15 +12,15 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/** The archives of {@code make packages}, installed once in a folder outside the checkout. */
+/** The libraries of {@code build/packages}, installed once in a folder outside the checkout. */
 public final class Packages extends Needed {
   public static final String NEEDED =
-      "the Python and TypeScript packages (make packages), and their tools (see CONTRIBUTING.md)";
+      "the Python and TypeScript packages (build/packages), and their tools (see CONTRIBUTING.md)";
 
   private static final Path HOME = StackTest.HOME.toAbsolutePath().normalize();
   static final String PYTHON = System.getenv().getOrDefault("INORDER_PYTHON", "python3");
 
-  private static final Path ARCHIVES = HOME.resolve("target/packages");
+  static final Path ARCHIVES = HOME.resolve("target/packages");
   private static Optional<Path> installed = Optional.empty();
 
   public Packages() {
@@ -48,7 +48,7 @@ public final class Packages extends Needed {
           mkdir -p typescript && cd typescript
           tar -C "$CHECKOUT/libraries/typescript/test" --exclude node_modules --exclude target -cf - . | tar -xf -
           npm ci --prefer-offline --ignore-scripts --no-audit --no-fund --loglevel=error
-          npm install --no-save --prefer-offline --ignore-scripts --no-audit --no-fund --loglevel=error "$CHECKOUT"/target/packages/*.tgz
+          npm install --no-save --prefer-offline --ignore-scripts --no-audit --no-fund --loglevel=error "$CHECKOUT"/target/packages/inorder-[0-9]*.tgz
           npm run build
           cp ../worker.mjs .
           """,
@@ -75,9 +75,9 @@ public final class Packages extends Needed {
     run(
         folder,
         """
-        "$PYTHON" -m pip install --quiet --no-index --no-deps --target . "$CHECKOUT"/target/packages/python/*.whl
+        "$PYTHON" -m pip install --quiet --no-index --no-deps --target . "$CHECKOUT"/target/packages/python/inorder-*.whl
         echo '{"private": true}' > package.json
-        npm install --no-audit --no-fund --loglevel=error "$CHECKOUT"/target/packages/*.tgz
+        npm install --no-audit --no-fund --loglevel=error "$CHECKOUT"/target/packages/inorder-[0-9]*.tgz
         cp -R "$CHECKOUT"/{testing/system-tests/src/test/workers/*,libraries/python/tests} .
         """,
         Map.of());

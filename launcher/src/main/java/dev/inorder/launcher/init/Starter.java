@@ -1,0 +1,127 @@
+package dev.inorder.launcher.init;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.inorder.kit.service.Settings;
+import dev.inorder.kit.service.Settings.SettingsInvalid;
+import dev.inorder.nodefile.NodeFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.text.Normalizer;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/**
+ * The texts of a project's first files.
+ *
+ * @param port the first of {@link #PORTS} consecutive ones
+ */
+record Starter(String name, int port, Engine engine, Optional<Language> language) {
+  static final String NODE_FILE = "inorder.yaml";
+
+  /** The node has three, and a program's webhook has the fourth. */
+  static final int PORTS = 4;
+
+  static final int USUAL_PORT = 8081;
+
+  private static final String FALLBACK_NAME = "app";
+  private static final int SECRET_BYTES = 24;
+
+  private static final String NODE =
+      """
+      # The settings of this service's node, which `inorder node` runs.
+      name: %1$s  # The database records this name, so choose it before the first start.
+      database: %2$s
+      ports: %3$d  # The consumer and the console have the next two.
+      upstreams:
+        %1$s: { from: beginning }  # The service handles its own events. Add other services here.
+      """;
+
+  private static final String WEBHOOK =
+      """
+      subscriptions:
+        demo_billing:
+          kinds: [demo_order.placed]
+          from: beginning
+          webhook:
+            url: http://127.0.0.1:%d
+            secrets: ["${DEMO_WEBHOOK_SECRET:-%s}"]
+      """;
+
+  enum Engine {
+    SQLITE,
+    POSTGRES
+  }
+
+  /** Makes a node's name from that of its folder. */
+  static String nameOf(Path folder) {
+    var name =
+        Normalizer.normalize(Objects.toString(folder.getFileName(), ""), Normalizer.Form.NFKD)
+            .replaceAll("\\p{M}", "")
+            .toLowerCase(Locale.ROOT)
+            .replaceAll("[^a-z0-9_]+", "-")
+            .replaceAll("^[^a-z]+|-+$", "");
+    try {
+      var text = "name: '%s'".formatted(name).getBytes(UTF_8);
+      return NodeFile.of(Path.of(NODE_FILE), text, new Settings(Map.of())).name();
+    } catch (SettingsInvalid e) {
+      return FALLBACK_NAME;
+    }
+  }
+
+  /** Each file's path in the project, and its text. */
+  SequencedMap<String, String> files() {
+    var secret = newSecret();
+    var files = new LinkedHashMap<String, String>();
+    files.put(NODE_FILE, nodeFile(secret));
+    files.put("flows/demo_order.yaml", resource("demo_order.yaml"));
+    language.ifPresent(found -> files.put(found.program, program(found, secret)));
+    return files;
+  }
+
+  private String nodeFile(String secret) {
+    return switch (engine) {
+      case POSTGRES -> format(NODE, name, "${DATABASE_URL}", port);
+      case SQLITE ->
+          format(NODE, name, "data/" + name + "  # This folder holds the SQLite files.", port)
+              + language.map(_ -> format(WEBHOOK, webhookPort(port), secret)).orElse("");
+    };
+  }
+
+  /** The resources are valid programs, so that the linters can check them. */
+  private String program(Language found, String secret) {
+    return resource(engine.name().toLowerCase(Locale.ROOT) + "/" + found.program)
+        .replace("127.0.0.1:" + USUAL_PORT, "127.0.0.1:" + port)
+        .replace("PORT = " + webhookPort(USUAL_PORT), "PORT = " + webhookPort(port))
+        .replace("whsec_SECRET", secret);
+  }
+
+  private static String format(String text, Object... values) {
+    return String.format(Locale.ROOT, text, values);
+  }
+
+  private static int webhookPort(int first) {
+    return first + PORTS - 1;
+  }
+
+  private static String newSecret() {
+    var key = new byte[SECRET_BYTES];
+    new SecureRandom().nextBytes(key);
+    return "whsec_" + Base64.getEncoder().encodeToString(key);
+  }
+
+  private static String resource(String name) {
+    try (var content = Objects.requireNonNull(Starter.class.getResourceAsStream(name), name)) {
+      return new String(content.readAllBytes(), UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

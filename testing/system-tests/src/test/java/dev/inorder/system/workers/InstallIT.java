@@ -1,0 +1,220 @@
+package dev.inorder.system.workers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.inorder.fixtures.FreePort;
+import dev.inorder.fixtures.PostgresServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Installs the node with pip and npm, and uses it with only Python or Node.js on the PATH. */
+@Tag("proof")
+@ExtendWith(NodePackages.class)
+@EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+class InstallIT {
+  /**
+   * pip resolves the extra without an index, against the tests' libraries. conda-forge lacks two of
+   * them, so their metadata is written here.
+   */
+  private static final String INSTALL =
+      """
+      "$PYTHON" -m venv --without-pip python
+      site=$(python/bin/python -c 'import sysconfig; print(sysconfig.get_path("purelib"))')
+      "$PYTHON" -c 'import sysconfig; print(sysconfig.get_path("purelib"))' > "$site/tests.pth"
+      cp -R "$CHECKOUT/libraries/python/tests/stand_in" . && echo "$PWD/stand_in" >> "$site/tests.pth"
+      for each in standardwebhooks-1.0 "psycopg_binary-$("$PYTHON" -c 'import psycopg; print(psycopg.__version__)')"; do
+        mkdir "stand_in/$each.dist-info"
+        printf 'Metadata-Version: 2.1\\nName: %s\\nVersion: %s\\n' "${each%-*}" "${each#*-}" > "stand_in/$each.dist-info/METADATA"
+      done
+      python/bin/python -m pip install --quiet --no-index --find-links "$CHECKOUT/target/packages/python" 'inorder[node]'
+
+      echo '{"private": true}' > package.json
+      npm install --no-audit --no-fund --loglevel=error "$CHECKOUT"/target/packages/*.tgz
+      mkdir node && ln -s "$(command -v node)" ../node_modules/.bin/inorder node
+      """;
+
+  private static final String HANDLED =
+      "Committed demo_order.placed for (\\S+)\nHandled demo_order.placed for \\1: the invoice is for 12.5\n";
+
+  private static Path installation;
+
+  private Path project;
+  private final Map<String, String> variables = new HashMap<>();
+
+  enum Language {
+    PYTHON("python/bin", "python first_event.py", "python/lib/*/site-packages/inorder_node/home"),
+    TYPESCRIPT("node", "node first-event.mts", "node_modules/inorder-node-*/home");
+
+    final String path;
+    final String program;
+    final String home;
+
+    Language(String path, String program, String home) {
+      this.path = path;
+      this.program = program;
+      this.home = home;
+    }
+  }
+
+  @BeforeAll
+  static void install(@TempDir Path temporary) throws IOException {
+    installation = Files.createDirectory(temporary.resolve("my apps"));
+    Packages.run(installation, INSTALL, Map.of());
+  }
+
+  @BeforeEach
+  void createProject() throws IOException {
+    project = Files.createTempDirectory(installation, "shop");
+    variables.put("DATABASE_URL", "");
+    variables.put("PORT", String.valueOf(FreePort.findBlock(4)));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void firstProgramHandlesAnEventOnSqlite(Language language) {
+    assertThat(run(language, "inorder init --port $PORT"))
+        .contains("SQLite", "\n    " + language.program + "\n");
+
+    assertThat(run(language, language.program)).containsPattern(HANDLED);
+    assertThat(run(language, language.program)).matches(HANDLED);
+    assertThat(run(language, "inorder check")).contains("No inconsistencies");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void firstProgramBillsEachOrderOnceOnPostgres(Language language) {
+    var url = newDatabase();
+    variables.put("DATABASE_URL", url.replace("postgresql:", "postgresql+asyncpg:"));
+    assertThat(run(language, "inorder init --port $PORT")).contains("DATABASE_URL");
+
+    assertThat(run(language, language.program)).containsPattern(HANDLED);
+    assertThat(run(language, language.program)).containsPattern(HANDLED);
+
+    var count =
+        "psql -qAtX '%s' -c 'SELECT count(*), count(DISTINCT id) FROM demo_order FULL JOIN demo_invoice ON id = order_id'";
+    assertThat(Packages.run(project, count.formatted(url), Map.of())).isEqualTo("2|2\n");
+    assertThat(project.resolve("inorder.yaml")).content().doesNotContain("127.0.0.1");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void commandBecomesTheNodeAndGetsItsSignals(Language language) {
+    var script =
+        """
+        inorder init --port $PORT
+        for signal in TERM KILL; do
+          : > log
+          inorder node >> log 2>&1 &
+          until [[ $(<log) == *'is ready'* ]]; do kill -0 $!; /bin/sleep 0.1; done
+          [[ $(/bin/ps -o args= -p $!) == */home/runtime/bin/java\\ * ]]
+          kill -$signal $!
+          wait $! && echo "$signal gives 0" || echo "$signal gives $?"
+        done
+        inorder flow A || echo "flow gives $?"
+        inorder 'größe *' || echo "a wrong command gives $?"
+        """;
+
+    assertThat(run(language, script))
+        .containsSubsequence(
+            "TERM gives 0",
+            "KILL gives 137",
+            "flow gives 3",
+            "unknown command 'größe *'",
+            "a wrong command gives 2");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void programReportsWhyItsNodeDidNotStart(Language language) {
+    var script =
+        "inorder init --port $PORT; echo 'prots: 1' >> inorder.yaml; ! " + language.program;
+
+    assertThat(run(language, script))
+        .containsPattern("exited with code 2 before it was ready: .*prots");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void testKitUsesTheInstalledNodeAlthoughItIsNotOnThePath(Language language) {
+    variables.put("DATABASE_URL", newDatabase());
+    var test =
+        switch (language) {
+          case PYTHON ->
+              """
+              "$(type -P python)" -c 'import os, inorder.testing
+              os.environ["PATH"] = ""
+              print(inorder.testing.Tester(os.environ["DATABASE_URL"]).deliver("A", "a.b"))'
+              """;
+          case TYPESCRIPT ->
+              """
+              node -e 'process.env.PATH = "";
+              new (require("inorder/testing").Tester)(process.env.DATABASE_URL).deliver("A", "a.b").then(console.log)'
+              """;
+        };
+
+    assertThat(run(language, "inorder init > /dev/null\n" + test)).isEqualTo("1\n");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void installedNodeIsUnder100MbAndHasItsLicences(Language language) {
+    var script =
+        """
+        cd %s
+        grep -q 'CLASSPATH.* EXCEPTION' runtime/legal/java.sql/LICENSE
+        grep -q IMPLEMENTOR runtime/legal/release
+        grep -q Apache LICENSE THIRD-PARTY.md
+        [ "$(head -n 1 bin/inorder)" = '#!/bin/sh' ]
+        find . -type f -exec cat {} + | wc -c
+        """;
+
+    var bytes = Packages.run(installation, script.formatted(language.home), Map.of());
+
+    assertThat(Long.parseLong(bytes.strip())).isBetween(50_000_000L, 100_000_000L);
+  }
+
+  @Test
+  void typeScriptProgramsPassTheTypeChecker() {
+    variables.put("URL", newDatabase());
+    run(Language.TYPESCRIPT, "inorder init; /bin/mkdir pg; cd pg; DATABASE_URL=$URL inorder init");
+    var check =
+        "\"$CHECKOUT\"/libraries/typescript/node_modules/.bin/tsc --strict --noEmit --module nodenext --types node --skipLibCheck *.mts pg/*.mts";
+
+    assertThat(Packages.run(project, check, Map.of())).isEmpty();
+  }
+
+  @Test
+  void missingPlatformPackageIsNamed(@TempDir Path folder) {
+    variables.put("FROM", installation.toString());
+    var script =
+        """
+        cp -R "$FROM/node_modules/inorder-node" .
+        node inorder-node/target/inorder.js --version || echo "exit code $?"
+        """;
+
+    assertThat(Packages.run(folder, script, variables))
+        .containsPattern("^inorder: The package inorder-node-\\w+-\\w+ is missing")
+        .endsWith("exit code 70\n");
+  }
+
+  private static String newDatabase() {
+    return PostgresServer.newDatabase("template1").substring("jdbc:".length());
+  }
+
+  private String run(Language language, String script) {
+    variables.put("ONLY", installation.resolve(language.path).toString());
+    return Packages.run(project, "unset JAVA_HOME LANG LC_ALL; PATH=$ONLY\n" + script, variables);
+  }
+}
