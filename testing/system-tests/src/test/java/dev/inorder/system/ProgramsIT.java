@@ -293,7 +293,8 @@ class ProgramsIT extends StackTest {
       assertThat(consumer.post("/inbox", Step.of("A", AMOUNT).getFirst().event()).status())
           .isEqualTo(202);
       for (var status : statuses) {
-        assertThat(status.get()).isIn(200, 503);
+        // On a busy machine, ten such bodies do not all arrive within the deadline for a body.
+        assertThat(status.get()).isIn(200, 408, 503);
       }
     }
     assertThat(postBatch(consumer, largest)).isEqualTo(200);

@@ -67,9 +67,9 @@ final class Inspection implements AutoCloseable {
     for (var asked : requests) {
       if (asked.isLeft()) {
         // These are redeliveries. The next request must not overtake the recording of one.
-        var before = operatorActions();
+        var before = read("/acts");
         left.add(CompletableFuture.runAsync(() -> askLater(asked), Thread::startVirtualThread));
-        await().pollInterval(Duration.ofMillis(5)).until(() -> !operatorActions().equals(before));
+        await().pollInterval(Duration.ofMillis(5)).until(() -> !read("/acts").equals(before));
       } else {
         ask(asked);
       }
@@ -84,8 +84,9 @@ final class Inspection implements AutoCloseable {
     assertThat(response.status()).as("%s %s", path, response.text()).isBetween(200, 202);
   }
 
-  private String operatorActions() throws IOException, InterruptedException {
-    return send(request("/acts").GET()).text();
+  /** Returns a response that only shows a state, so it needs no example. */
+  String read(String path) throws IOException, InterruptedException {
+    return send(request(path).GET()).text();
   }
 
   private void askLater(Asked asked) {

@@ -134,6 +134,13 @@ class OpenApiTest {
       inspection.ask(Asked.read("consumer-subscriptions.requests"));
       missAnEvent(inspection, receiver.getAddress().getPort());
       inspection.ask(Asked.read("consumer-missed.requests"));
+      // The example of a cancellation takes back events, which a replay queues in the background.
+      await()
+          .until(
+              () -> !inspection.read("/subscriptions/mail").matches("(?s).*\"to_replay\":[1-9].*"));
+      ask(
+          inspection,
+          "POST /subscriptions/mail/cancel {\"actor\":\"anna\",\"reason\":\"ticket 42\"} -> 200 cancelled");
       stallReplay(database);
       ask(
           inspection,
