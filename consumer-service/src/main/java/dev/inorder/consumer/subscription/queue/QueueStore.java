@@ -145,7 +145,7 @@ public final class QueueStore {
     long history =
         before.isEmpty() ? 0 : accounting(subscription).history(before, definition.kinds());
     if (history > 0) {
-      LOG.info(
+      LOG.warn(
           "subscription {} has new kinds, whose {} stored events{} are not queued; inorder subscriptions replay with --kinds queues them",
           subscription.name(),
           history,
