@@ -1,5 +1,8 @@
 package dev.inorder.storage.sqlite.files;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +28,16 @@ public final class NativeLibrary {
   /** The driver's name for the system; it would start a process to rule out that it is Android. */
   private static String system() {
     var name = System.getProperty("os.name");
-    return name.startsWith("Mac") ? "Mac" : name + (OSInfo.isMusl() ? "-Musl" : "");
+    return name.startsWith("Mac") ? "Mac" : name + (isMusl() ? "-Musl" : "");
+  }
+
+  /** The driver's own check takes any mapped file with "musl" in its path for that C library. */
+  private static boolean isMusl() {
+    try {
+      return Files.readString(Path.of("/proc/self/maps"), ISO_8859_1).contains("/ld-musl-");
+    } catch (IOException e) {
+      return OSInfo.isMusl();
+    }
   }
 
   private static Path beside() {
