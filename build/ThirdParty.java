@@ -16,7 +16,7 @@ class ThirdParty {
       # Third-party licences
 
       The services and the command line use these libraries. Where a library names several licences, you may choose one.
-      The jars are unmodified and keep their notices. Some files of `swagger-ui` are bundled in the `service-kit` jar.
+      The jars keep their notices, and are unmodified except as stated below. Some files of `swagger-ui` are bundled in the `service-kit` jar.
       `make licences` generates this page, and the build fails if it is out of date.
       The jar of `re2j` carries no licence, so its text (BSD-3-Clause) is [below](#re2j).
 

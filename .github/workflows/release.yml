@@ -64,7 +64,10 @@ jobs:
           name: dist
           path: target
       - run: git apply target/release.patch
-      - run: pip install build hatchling && python build/node-packages
+      - run: pip install build hatchling && python build/node-packages --release
+      - name: Leave the package that has no platform to one runner
+        if: matrix.runner != 'ubuntu-24.04'
+        run: rm target/packages/inorder-node-[0-9]*.tgz
       - name: Run the demo from the wheel
         working-directory: ${{ runner.temp }}
         run: pip install "$GITHUB_WORKSPACE"/target/packages/python/*.whl && inorder demo

@@ -36,11 +36,11 @@ export async function start(file?: string): Promise<Node> {
   const child = spawn(command(), ['node', ...file ? [resolve(file)] : []], {
     env: { LOG_LEVEL: 'WARN', ...process.env }, stdio: ['ignore', 'pipe', 'pipe'],
   });
-  const terminate = (): boolean => child.kill();
-  process.once('exit', terminate);
-  const closed = once(child, 'close').finally(() => process.off('exit', terminate));
+  // The shell's input closes when this process ends, even by SIGKILL.
+  const guard = spawn('/bin/sh', ['-c', 'read -r _; kill "$0"', String(child.pid)], { stdio: ['pipe', 'ignore', 'ignore'] });
+  const closed = once(child, 'close').finally(() => guard.kill('SIGKILL'));
   const stop = async (): Promise<void> => {
-    terminate();
+    child.kill();
     await closed;
   };
 
@@ -54,7 +54,8 @@ export async function start(file?: string): Promise<Node> {
       });
     }
     closed.then(([code, signal]) => {
-      reject(new Error(`inorder node exited with ${signal ?? `code ${code}`} before it was ready: ${last}`));
+      const hint = last.includes('in use by another process') ? '. If this node is already running, leave out start()' : '';
+      reject(new Error(`inorder node exited with ${signal ?? `code ${code}`} before it was ready: ${last}${hint}`));
     }, reject);
   });
 }

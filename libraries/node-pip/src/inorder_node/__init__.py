@@ -16,6 +16,8 @@ COMMAND = str(Path(__file__).with_name("home") / "bin" / "inorder")
 """The path of the command inorder."""
 
 _READY = re.compile(r'is ready: producer (\S+), consumer (\S+), console ([^\s"]+)')
+# The shell's input closes when this process ends, even by SIGKILL.
+_STOP_AT_END_OF_INPUT = ["/bin/sh", "-c", 'read -r _; kill "$0"']
 
 
 @dataclass(frozen=True)
@@ -43,15 +45,18 @@ def start(file: str | os.PathLike[str] | None = None) -> Iterator[Node]:
     )
     lines = process.stdout or ()
     copier = threading.Thread(target=_copy, args=[lines], daemon=True)
-    with process:
+    with process, subprocess.Popen([*_STOP_AT_END_OF_INPUT, str(process.pid)], stdin=subprocess.PIPE) as guard:
         try:
             node = _await_ready(process, lines)
             copier.start()
             yield node
         finally:
+            guard.kill()
             process.terminate()
-            if copier.is_alive():
-                copier.join()
+            if copier.ident is None:
+                copier.start()
+            copier.join()
+            process.wait()
 
 
 def _await_ready(process: subprocess.Popen[str], lines: Iterable[str]) -> Node:
@@ -61,7 +66,8 @@ def _await_ready(process: subprocess.Popen[str], lines: Iterable[str]) -> Node:
             return Node(*ready.groups())
         if " serving http" not in line:
             sys.stderr.write(line)
-    raise RuntimeError(f"inorder node exited with code {process.wait()} before it was ready: {line.strip()}")
+    hint = ". If this node is already running, leave out start()" if "in use by another process" in line else ""
+    raise RuntimeError(f"inorder node exited with code {process.wait()} before it was ready: {line.strip()}{hint}")
 
 
 def _copy(lines: Iterable[str]) -> None:

@@ -15,6 +15,7 @@ import dev.inorder.storage.service.Storage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -42,11 +43,11 @@ public final class InitCommand implements Callable<Integer> {
 
   private static final String WITH_PROGRAM =
       """
-      Handle your first event:
-          %s
+      The program needs %s. Run it to handle your first event:
+          %s %s
 
-      Afterwards, run the node alone, and find the event at http://127.0.0.1:%3$s/console/
-          %2$snode
+      Afterwards, run the node alone, and find the event at http://127.0.0.1:%s/console/
+          %snode
       """;
 
   private static final String WITHOUT_PROGRAM =
@@ -86,12 +87,17 @@ public final class InitCommand implements Callable<Integer> {
         new Starter(
             Starter.nameOf(folder), port.orElseGet(InitCommand::freePort), engine(chosen), chosen);
     var files = starter.files();
+    boolean hadFlows = Files.exists(Path.of("flows"));
     NewFiles.write(files);
 
     var out = command.commandLine().getOut();
     out.printf("Wrote %s for the node %s.%n", String.join(", ", files.keySet()), starter.name());
     out.println(databaseNote(starter));
     out.printf("%n%s", nextSteps(starter, installer));
+    if (hadFlows) {
+      warn(
+          "the node reads each YAML or JSON file in flows/ as a flow type; if yours are something else, name another folder with the key flows in inorder.yaml");
+    }
     if (System.getenv(NodeFile.VARIABLE) != null) {
       warn("%s is set, so commands use that file; unset it".formatted(NodeFile.VARIABLE));
     }
@@ -140,7 +146,7 @@ public final class InitCommand implements Callable<Integer> {
     return switch (starter.engine()) {
       case POSTGRES -> "It will create its schemas in the PostgreSQL database of DATABASE_URL.";
       case SQLITE ->
-          "It will use SQLite. To append in your own transactions, run init with DATABASE_URL set to a PostgreSQL database.";
+          "It will use SQLite. To append in your own transactions, delete these files, export DATABASE_URL with a PostgreSQL URL, and run init again.";
     };
   }
 
@@ -151,8 +157,7 @@ public final class InitCommand implements Callable<Integer> {
       return WITHOUT_PROGRAM.formatted(inorder);
     }
     var found = starter.language().get();
-    var install = installer.equals(starter.language()) ? "" : found.installCommand + " && ";
     return WITH_PROGRAM.formatted(
-        install + found.interpreter + " " + found.program, inorder, starter.port() + 2);
+        found.packages, found.interpreter, found.program, starter.port() + 2, inorder);
   }
 }

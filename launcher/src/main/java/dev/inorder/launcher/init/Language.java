@@ -14,20 +14,20 @@ enum Language {
   PYTHON(
       "first_event.py",
       "python",
-      "pip install 'inorder[node]'",
+      "inorder[node] from pip",
       "pyproject[.]toml|requirements.*[.]txt|Pipfile|.*[.]py"),
   TYPESCRIPT(
-      "first-event.mts", "node", "npm install inorder inorder-node", "(package|tsconfig)[.]json");
+      "first-event.mts", "node", "inorder and inorder-node from npm", "(package|tsconfig)[.]json");
 
   final String program;
   final String interpreter;
-  final String installCommand;
+  final String packages;
   private final String projectFiles;
 
-  Language(String program, String interpreter, String installCommand, String projectFiles) {
+  Language(String program, String interpreter, String packages, String projectFiles) {
     this.program = program;
     this.interpreter = interpreter;
-    this.installCommand = installCommand;
+    this.packages = packages;
     this.projectFiles = projectFiles;
   }
 

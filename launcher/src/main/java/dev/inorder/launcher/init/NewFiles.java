@@ -28,7 +28,7 @@ final class NewFiles {
             .toList();
     if (!existing.isEmpty()) {
       throw refused(
-          "nothing was written, because this folder already has %s; run init in another folder"
+          "nothing was written, because this folder already has %s; move what is in the way, or run init in another folder"
               .formatted(String.join(", ", existing)));
     }
     var created = new ArrayList<Path>();

@@ -37,7 +37,7 @@ record Starter(String name, int port, Engine engine, Optional<Language> language
   private static final String NODE =
       """
       # The settings of this service's node, which `inorder node` runs.
-      name: %1$s  # The database records this name, so choose it before the first start.
+      name: %1$s  # The database records this name, so change it only before the first start, and also below.
       database: %2$s
       ports: %3$d  # The consumer and the console have the next two.
       upstreams:
@@ -47,8 +47,7 @@ record Starter(String name, int port, Engine engine, Optional<Language> language
   private static final String WEBHOOK =
       """
       subscriptions:
-        demo_billing:
-          kinds: [demo_order.placed]
+        demo_billing:  # It gets every event, unless you list some, as in kinds: [demo_order.placed]
           from: beginning
           webhook:
             url: http://127.0.0.1:%d

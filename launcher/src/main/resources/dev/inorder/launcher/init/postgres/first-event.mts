@@ -24,6 +24,7 @@ await transaction(pool, async db => {
 console.log(`Committed demo_order.placed for ${order}`);
 
 // The invoice commits together with the record that the event is handled.
+// Give your own handlers a new subscription name: a new one gets the earlier events, but an added kind does not.
 const worker = new Worker(DATABASE_URL, 'demo_billing')
   .on<{ total: number }>('demo_order.placed', async (event, db) => {
     await db.query('INSERT INTO demo_invoice VALUES ($1, $2)', [event.flowId, event.payload.total]);
@@ -31,7 +32,8 @@ const worker = new Worker(DATABASE_URL, 'demo_billing')
 worker.start();
 
 let invoice;
-while (!invoice) {
+for (let tries = 0; !invoice; tries++) {
+  if (tries === 600) throw new Error(`There is no invoice after a minute. With the node running, "inorder explain ${order}" shows why.`);
   await setTimeout(100);
   [invoice] = (await pool.query('SELECT total FROM demo_invoice WHERE order_id = $1', [order])).rows;
 }

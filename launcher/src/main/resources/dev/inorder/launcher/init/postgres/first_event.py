@@ -2,6 +2,7 @@
 
 import os
 import re
+import sys
 import time
 import uuid
 
@@ -12,6 +13,7 @@ import psycopg
 # A URL for SQLAlchemy may name a driver, as in postgresql+asyncpg://, which psycopg would refuse.
 DATABASE_URL = re.sub(r"^(\w+)\+\w+:", r"\1:", os.environ["DATABASE_URL"])
 
+# Give your own handlers a new subscription name: a new one gets the earlier events, but an added kind does not.
 worker = inorder.Worker(DATABASE_URL, "demo_billing")
 
 
@@ -34,9 +36,12 @@ def main() -> None:
         print(f"Committed demo_order.placed for {order}")
 
         with worker:
-            while not (invoice := db.execute("SELECT total FROM demo_invoice WHERE order_id = %s", [order]).fetchone()):
+            for _ in range(600):
+                if invoice := db.execute("SELECT total FROM demo_invoice WHERE order_id = %s", [order]).fetchone():
+                    print(f"Handled demo_order.placed for {order}: the invoice is for {invoice[0]}")
+                    return
                 time.sleep(0.1)
-        print(f"Handled demo_order.placed for {order}: the invoice is for {invoice[0]}")
+    sys.exit(f"There is no invoice after a minute. With the node running, `inorder explain {order}` shows why.")
 
 
 if __name__ == "__main__":

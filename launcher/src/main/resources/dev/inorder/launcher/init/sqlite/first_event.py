@@ -2,6 +2,7 @@
 
 import os
 import sqlite3
+import sys
 import threading
 import time
 import uuid
@@ -11,7 +12,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import inorder
 import inorder_node
 
-# inorder.yaml has the same secret and ports.
+# inorder.yaml has the same secret and ports, and defines the subscription.
 SECRET = os.environ.get("DEMO_WEBHOOK_SECRET") or "whsec_SECRET"
 PRODUCER_URL = "http://127.0.0.1:8081"
 WEBHOOK_PORT = 8084
@@ -39,9 +40,12 @@ def place_order(db: sqlite3.Connection) -> None:
     inorder.Producer(PRODUCER_URL).advance(order, "demo_order.placed", {"total": 12.5})
     print(f"Committed demo_order.placed for {order}")
 
-    while not (invoices := db.execute("SELECT total FROM demo_invoice WHERE order_id = ?", [order]).fetchall()):
+    for _ in range(600):
+        if invoices := db.execute("SELECT total FROM demo_invoice WHERE order_id = ?", [order]).fetchall():
+            print(f"Handled demo_order.placed for {order}: the invoice is for {invoices[0][0]}")
+            return
         time.sleep(0.1)
-    print(f"Handled demo_order.placed for {order}: the invoice is for {invoices[0][0]}")
+    sys.exit(f"There is no invoice after a minute. With the node running, `inorder explain {order}` shows why.")
 
 
 if __name__ == "__main__":

@@ -26,8 +26,8 @@ class InitIT {
 
   @ParameterizedTest
   @CsvSource({
-    "manage.py, first_event.py, pip install",
-    "package.json, first-event.mts, npm install",
+    "manage.py, first_event.py, from pip",
+    "package.json, first-event.mts, from npm",
     "pom.xml, flows/demo_order.yaml, embedded.md"
   })
   void projectFileDecidesTheLanguage(String file, String last, String hint) throws Exception {
@@ -113,6 +113,13 @@ class InitIT {
     }
 
     assertThat(folder.resolve("inorder.yaml")).content().containsPattern("ports: 8(?!08)\\d\\d1 ");
+  }
+
+  @Test
+  void existingFlowsFolderGetsAWarning() throws Exception {
+    Files.createDirectory(folder.resolve("flows"));
+
+    assertThat(run(0, "init")).contains("the key flows in inorder.yaml");
   }
 
   @Test

@@ -42,6 +42,7 @@ class InstallIT {
 
       echo '{"private": true}' > package.json
       npm install --no-audit --no-fund --loglevel=error "$CHECKOUT"/target/packages/*.tgz
+      npm ci --no-audit --no-fund --loglevel=error
       mkdir node && ln -s "$(command -v node)" ../node_modules/.bin/inorder node
       """;
 
@@ -70,7 +71,8 @@ class InstallIT {
 
   @BeforeAll
   static void install(@TempDir Path temporary) throws IOException {
-    installation = Files.createDirectory(temporary.resolve("my apps"));
+    // With "musl" in a mapped file's path, sqlite-jdbc would look for another native library.
+    installation = Files.createDirectory(temporary.resolve("muslin shop"));
     Packages.run(installation, INSTALL, Map.of());
   }
 
@@ -90,6 +92,9 @@ class InstallIT {
     assertThat(run(language, language.program)).containsPattern(HANDLED);
     assertThat(run(language, language.program)).matches(HANDLED);
     assertThat(run(language, "inorder check")).contains("No inconsistencies");
+    var count =
+        "new (require('node:sqlite').DatabaseSync)('first_event.db').prepare('SELECT * FROM demo_invoice').all().length";
+    assertThat(Packages.run(project, "node -p \"" + count + "\"", Map.of())).isEqualTo("2\n");
   }
 
   @ParameterizedTest
@@ -133,6 +138,33 @@ class InstallIT {
             "flow gives 3",
             "unknown command 'größe *'",
             "a wrong command gives 2");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void startedNodeRefusesASecondOneAndEndsWithItsKilledProgram(Language language) {
+    var waiting =
+        switch (language) {
+          case PYTHON ->
+              "python -c 'import inorder_node, time\nwith inorder_node.start(): print(flush=True); time.sleep(600)'";
+          case TYPESCRIPT ->
+              "node -e 'require(\"inorder-node\").start().then(() => console.log())'";
+        };
+    var script =
+        """
+        inorder init --port $PORT
+        %s > ready &
+        until [ -s ready ]; do kill -0 $!; /bin/sleep 0.1; done
+        %s || true
+        java=$(/usr/bin/pgrep -P $! java)
+        kill -KILL $!
+        while [[ $(/bin/ps -o stat= -p $java) == [^Z]* ]]; do /bin/sleep 0.1; done
+        %<s
+        """;
+
+    assertThat(run(language, script.formatted(waiting, language.program)))
+        .contains("If this node is already running, leave out start()")
+        .containsPattern(HANDLED);
   }
 
   @ParameterizedTest
