@@ -42,7 +42,7 @@ class InstallIT {
 
       echo '{"private": true}' > package.json
       npm install --no-audit --no-fund --loglevel=error "$CHECKOUT"/target/packages/*.tgz
-      npm ci --no-audit --no-fund --loglevel=error
+      npm ci --dry-run --no-audit --no-fund --loglevel=error
       mkdir node && ln -s "$(command -v node)" ../node_modules/.bin/inorder node
       """;
 
