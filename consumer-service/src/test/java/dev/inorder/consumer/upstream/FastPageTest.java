@@ -1,58 +1,31 @@
 package dev.inorder.consumer.upstream;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.inorder.consumer.continuity.Provenance;
 import dev.inorder.consumer.model.EventContext;
 import dev.inorder.event.Base;
 import dev.inorder.event.Event;
-import dev.inorder.event.EventReader;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
 import dev.inorder.event.Signature;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.types.FlowType;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A reader with the fast path stores the same rows as one that has only the general path. */
 @Tag("proof")
-class FastPageTest {
-  private static final String POSTGRES = "dev.inorder.fixtures.PostgresServer#isInstalled";
-  private static final String WAITS_FOR_THIS_TRANSACTION =
-      "SELECT 1 FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))";
-
-  private final Map<String, Feed.Entry> last = new HashMap<>();
-  private final List<PageReader> readers = new ArrayList<>();
-  @TempDir private Path folder;
-
-  @AfterEach
-  void close() {
-    readers.forEach(PageReader::close);
-    assertThat(readers).allSatisfy(reader -> assertThat(reader.failures).isEmpty());
-  }
-
+class FastPageTest extends BothPagePaths {
   @ParameterizedTest
   @MethodSource("dev.inorder.fixtures.Engine#all")
   void randomPagesLeaveTheSameRowsInEveryTable(Engine engine) throws IOException {
@@ -211,149 +184,6 @@ class FastPageTest {
     assertThat(keep(next("A", "door.passed"))).isTrue();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"inbox", "effect"})
-  @EnabledIf(POSTGRES)
-  void sequenceThatWasSetBackIntoAHoleIsRepairedByTheGeneralPath(String table) throws IOException {
-    open(Engine.POSTGRES);
-    var setTo =
-        "SELECT setval('%s_position_seq', %%d), setval('effect_high_water_mark', 1, false)"
-            .formatted(table);
-    readers.forEach(reader -> reader.change(setTo.formatted(100)));
-    assertThat(keep(next("A", "log.line"))).isTrue();
-    readers.forEach(reader -> reader.change(setTo.formatted(50)));
-
-    assertThat(keep(next("A", "log.line"))).isFalse();
-    assertThat(keep(next("A", "log.line"))).isTrue();
-    assertThat(fast().column("SELECT seq FROM %s ORDER BY position".formatted(table)))
-        .containsExactly("1", "2", "3");
-    assertSameTables();
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"inbox", "effect"})
-  @EnabledIf(POSTGRES)
-  void sequenceThatCountsDownWritesNoEffect(String table) throws IOException {
-    open(Engine.POSTGRES);
-    assertThat(keep(next("A", "log.line"))).isTrue();
-    fast().change("ALTER SEQUENCE %s_position_seq INCREMENT -1 RESTART 100".formatted(table));
-
-    assertThatThrownBy(() -> keep(next("A", "log.line"), next("A", "log.line")))
-        .hasStackTraceContaining("must count upwards");
-    assertThat(fast().column("SELECT seq FROM effect")).containsExactly("1");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"inbox", "effect"})
-  @EnabledIf(POSTGRES)
-  void sequenceWithACacheStaysInOrderOnSeveralConnections(String table) throws IOException {
-    open(Engine.POSTGRES);
-    fast().change("ALTER SEQUENCE %s_position_seq CACHE 20".formatted(table));
-
-    for (int i = 0; i < 3; i++) {
-      assertThat(fast().keep(next("A", "log.line"))).isTrue();
-      // The transaction holds the connection that was used last.
-      var entry = next("A", "log.line");
-      boolean isFast =
-          fast()
-              .database
-              .write(_ -> CompletableFuture.supplyAsync(() -> fast().keep(entry)).join());
-      assertThat(isFast).isTrue();
-    }
-
-    assertThat(fast().column("SELECT seq FROM %s ORDER BY position".formatted(table)))
-        .containsExactly("1", "2", "3", "4", "5", "6");
-  }
-
-  /** The other transaction does what the apply loop does with the first events of two kinds. */
-  @Test
-  @EnabledIf(POSTGRES)
-  void pageWaitsForAnotherFirstUseOfItsKindWithoutADeadlock() throws IOException {
-    open(Engine.POSTGRES);
-    var entries = new Feed.Entry[] {next("A", "log.rotated"), next("B", "log.line")};
-
-    var isFast =
-        fast()
-            .database
-            .write(tx -> {
-              tx.change("INSERT INTO flow_type_event (kind, type) VALUES ('log.line', 'log')");
-              var page = CompletableFuture.supplyAsync(() -> fast().keep(entries));
-              await().pollInSameThread().until(() -> tx.exists(WAITS_FOR_THIS_TRANSACTION));
-              assertThat(
-                      tx.exists(
-                          "SELECT 1 FROM pg_locks WHERE locktype = 'advisory' AND objid = 'effect'::regclass"))
-                  .isFalse();
-              tx.defer("SET LOCAL lock_timeout = '100ms'");
-              tx.change("INSERT INTO flow_type_event (kind, type) VALUES ('log.rotated', 'log')");
-              return page;
-            });
-
-    assertThat(isFast.join()).isFalse();
-    assertThat(fast().column("SELECT event_id FROM inbox")).containsExactlyInAnyOrder("A-1", "B-1");
-  }
-
-  @Test
-  @EnabledIf(POSTGRES)
-  void flowThatMovesAfterTheGuardIsNotWritten() throws IOException {
-    assertGuardFails(
-        Engine.POSTGRES,
-        reader -> {
-          reader.change(
-              "CREATE FUNCTION move() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN UPDATE projection SET last_seq = 9; RETURN NULL; END'");
-          reader.change("CREATE TRIGGER move AFTER UPDATE ON upstream EXECUTE FUNCTION move()");
-        });
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {"position = 0", "incarnation = 'other'", "kinds = 'other'", "has_work = 1"})
-  @EnabledIf(POSTGRES)
-  void subscriptionThatIsNotSimplyCaughtUpIsLeftToItsRunner(String change) throws IOException {
-    open(Engine.POSTGRES);
-    assertThat(fast().keep(next("A", "log.line"))).isTrue();
-    fast().change("UPDATE subscription_feed SET " + change);
-    var before = fast().tables();
-
-    assertThat(fast().keep(next("B", "log.line"))).isTrue();
-    assertThat(fast().column("SELECT flow_id FROM subscription_event")).containsExactly("A");
-    assertThat(fast().tables()).containsEntry("subscription_feed", before.get("subscription_feed"));
-  }
-
-  /** Otherwise its positions could commit before lower ones, which a cursor would then pass. */
-  @ParameterizedTest
-  @ValueSource(strings = {"inbox_log", "effect"})
-  @EnabledIf(POSTGRES)
-  void pageWaitsForAnotherWriterOfItsTables(String table) throws IOException {
-    open(Engine.POSTGRES);
-    var entry = next("A", "log.line");
-
-    var isFast =
-        fast()
-            .database
-            .write(tx -> {
-              tx.lock(table);
-              assertThat(tx.exists(WAITS_FOR_THIS_TRANSACTION)).isFalse();
-              var page = CompletableFuture.supplyAsync(() -> fast().keep(entry));
-              await().pollInSameThread().until(() -> tx.exists(WAITS_FOR_THIS_TRANSACTION));
-              return page;
-            });
-
-    assertThat(isFast.join()).isTrue();
-  }
-
-  /** The reader remembers flow A, and takes B for new. Nothing is applied after the change. */
-  private void assertGuardFails(Engine engine, Consumer<PageReader> change) throws IOException {
-    open(engine);
-    assertThat(keep(next("A", "door.opened"))).isTrue();
-    assertThat(keep(next("A", "door.passed"))).isTrue();
-    readers.forEach(change);
-    readers.getLast().restartWithoutFastPath();
-    var page = new Feed.Entry[] {next("A", "door.passed"), next("B", "door.opened")};
-
-    assertThat(readers).noneMatch(reader -> reader.keep(page));
-    assertSameTables();
-  }
-
   /** A new version makes the readers read the tables again, so that no guard fails in SQL. */
   private void changeAndForget(String sql) {
     for (var reader : readers) {
@@ -363,61 +193,11 @@ class FastPageTest {
     }
   }
 
-  private void open(Engine engine) throws IOException {
-    readers.add(new PageReader(engine, Files.createDirectory(folder.resolve("fast")), true));
-    readers.add(new PageReader(engine, Files.createDirectory(folder.resolve("general")), false));
-  }
-
-  private PageReader fast() {
-    return readers.getFirst();
-  }
-
-  private boolean keep(Feed.Entry... entries) {
-    var paths = readers.stream().map(reader -> reader.keep(entries)).toList();
-    readers.forEach(PageReader::settle);
-    return paths.getFirst();
-  }
-
-  private void assertSameTables() {
-    var expected = readers.getLast().tables();
-    assertThat(expected).containsKeys("effect", "projection_data", "subscription_event");
-    fast()
-        .tables()
-        .forEach((table, rows) -> assertThat(rows).as(table).isEqualTo(expected.get(table)));
-  }
-
   /** The event reaches the inbox by another way before the page does. */
   private void postAhead(Feed.Entry entry, List<Feed.Entry> page) {
     var event = entry.event().orElseThrow();
     readers.forEach(reader -> reader.inbox.receive(List.of(event), Map.of(), Provenance.UNKNOWN));
     page.add(entry);
-  }
-
-  private Feed.Entry next(String flow, String kind) {
-    var before = Optional.ofNullable(last.get(flow));
-    long seq = before.map(Feed.Entry::seq).orElse(0L) + 1;
-    var event = entry(flow + "-" + seq, flow, seq, kind, History.UNKNOWN).event().orElseThrow();
-    var history = before.map(Feed.Entry::history).orElse(History.START).then(event);
-    last.put(flow, entry(flow + "-" + seq, flow, seq, kind, history));
-    return last.get(flow);
-  }
-
-  private static Feed.Entry entry(String id, String flow, long seq, String kind, History history) {
-    var event =
-        EventReader.readStored(
-            """
-            {"event_id":"%s","flow_id":"%s","kind":"%s","payload":{"n%d":%<d},"schema":1,"seq":%<d}\
-            """
-                .formatted(id, flow, kind, seq));
-    return new Feed.Entry(
-        new FlowId(flow),
-        seq,
-        Optional.of(event),
-        Optional.empty(),
-        history,
-        new EventContext(Optional.empty(), Optional.of(PageReader.CLOCK.instant())),
-        Optional.empty(),
-        false);
   }
 
   private static Feed.Entry plain(Event event, boolean isOnlyIfStored) {
