@@ -96,7 +96,7 @@ public final class InitCommand implements Callable<Integer> {
     out.printf("%n%s", nextSteps(starter, installer));
     if (hadFlows) {
       warn(
-          "the node reads each YAML or JSON file in flows/ as a flow type; if yours are something else, name another folder with the key flows in inorder.yaml");
+          "the node reads each YAML or JSON file in flows/ as a flow type; if yours are something else, move demo_order.yaml to another folder, and name that with the key flows in inorder.yaml");
     }
     if (System.getenv(NodeFile.VARIABLE) != null) {
       warn("%s is set, so commands use that file; unset it".formatted(NodeFile.VARIABLE));

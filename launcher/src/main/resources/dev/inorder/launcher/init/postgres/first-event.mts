@@ -33,7 +33,7 @@ worker.start();
 
 let invoice;
 for (let tries = 0; !invoice; tries++) {
-  if (tries === 600) throw new Error(`There is no invoice after a minute. With the node running, "inorder explain ${order}" shows why.`);
+  if (tries === 600) throw new Error("There is no invoice after a minute. Check the subscription's kinds, and the node's warnings.");
   await setTimeout(100);
   [invoice] = (await pool.query('SELECT total FROM demo_invoice WHERE order_id = $1', [order])).rows;
 }

@@ -45,7 +45,7 @@ def place_order(db: sqlite3.Connection) -> None:
             print(f"Handled demo_order.placed for {order}: the invoice is for {invoices[0][0]}")
             return
         time.sleep(0.1)
-    sys.exit(f"There is no invoice after a minute. With the node running, `inorder explain {order}` shows why.")
+    sys.exit("There is no invoice after a minute. Check the subscription's kinds, and the node's warnings.")
 
 
 if __name__ == "__main__":
