@@ -110,7 +110,7 @@ class ConsoleIT extends BrowserTest {
             .contains("Q1 was sent and rejected again: id_conflict."));
     assertThat(producer().get("/flows/Q").body().at("/delivery/refusals").asInt()).isEqualTo(2);
 
-    browser.find(row("Q") + " a").click();
+    eventually(() -> browser.find(row("Q") + " a").click());
     eventually(() ->
         assertThat(browser.text("#flow"))
             .contains("a different event", "\"amount\": 3", "\"amount\": 99", "tester", MARKUP));
