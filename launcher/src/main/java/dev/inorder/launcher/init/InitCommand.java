@@ -13,6 +13,7 @@ import dev.inorder.nodefile.NodeFile;
 import dev.inorder.storage.service.DatabaseUrl;
 import dev.inorder.storage.service.Storage;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -135,7 +136,7 @@ public final class InitCommand implements Callable<Integer> {
 
   private static boolean isFree(int port) {
     try (var socket = new ServerSocket()) {
-      socket.bind(new InetSocketAddress("127.0.0.1", port));
+      socket.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port));
       return true;
     } catch (IOException e) {
       return false;

@@ -39,7 +39,7 @@ record Starter(String name, int port, Engine engine, Optional<Language> language
       # The settings of this service's node, which `inorder node` runs.
       name: %1$s  # The database records this name, so change it only before the first start, and also below.
       database: %2$s
-      ports: %3$d  # The consumer and the console have the next two.
+      ports: %3$s  # The consumer and the console have the next two.
       upstreams:
         %1$s: { from: beginning }  # The service handles its own events. Add other services here.
       """;
@@ -50,7 +50,7 @@ record Starter(String name, int port, Engine engine, Optional<Language> language
         demo_billing:  # It gets every event, unless you list some, as in kinds: [demo_order.placed]
           from: beginning
           webhook:
-            url: http://127.0.0.1:%d
+            url: http://127.0.0.1:%s
             secrets: ["${DEMO_WEBHOOK_SECRET:-%s}"]
       """;
 
@@ -87,10 +87,10 @@ record Starter(String name, int port, Engine engine, Optional<Language> language
 
   private String nodeFile(String secret) {
     return switch (engine) {
-      case POSTGRES -> format(NODE, name, "${DATABASE_URL}", port);
+      case POSTGRES -> NODE.formatted(name, "${DATABASE_URL}", port);
       case SQLITE ->
-          format(NODE, name, "data/" + name + "  # This folder holds the SQLite files.", port)
-              + language.map(_ -> format(WEBHOOK, webhookPort(port), secret)).orElse("");
+          NODE.formatted(name, "data/" + name + "  # This folder holds the SQLite files.", port)
+              + language.map(_ -> WEBHOOK.formatted(webhookPort(port), secret)).orElse("");
     };
   }
 
@@ -100,10 +100,6 @@ record Starter(String name, int port, Engine engine, Optional<Language> language
         .replace("127.0.0.1:" + USUAL_PORT, "127.0.0.1:" + port)
         .replace("PORT = " + webhookPort(USUAL_PORT), "PORT = " + webhookPort(port))
         .replace("whsec_SECRET", secret);
-  }
-
-  private static String format(String text, Object... values) {
-    return String.format(Locale.ROOT, text, values);
   }
 
   private static int webhookPort(int first) {

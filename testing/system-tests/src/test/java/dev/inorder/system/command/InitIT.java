@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inorder.system.StackTest;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -104,7 +105,7 @@ class InitIT {
   void busyPortIsAvoided() throws Exception {
     try (var busy = new ServerSocket()) {
       try {
-        busy.bind(new InetSocketAddress("127.0.0.1", 8082));
+        busy.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 8082));
       } catch (BindException e) {
         // Another program keeps the port busy instead.
       }
