@@ -23,6 +23,7 @@ import java.util.SequencedMap;
  *
  * @param port the first of {@link #PORTS} consecutive ones
  */
+@SuppressWarnings("InlineFormatString") // The templates read better as whole texts.
 record Starter(String name, int port, Engine engine, Optional<Language> language) {
   static final String NODE_FILE = "inorder.yaml";
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs Inorder from an archive, which a subclass unpacks. */
 @Tag("proof")
+@SuppressWarnings("NullAway.Init") // A subclass calls use before the tests.
 abstract class PackageContract {
   private static UnpackedPackage installed;
   private static List<Path> installedFiles;

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("proof")
 @ExtendWith(NodePackages.class)
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@SuppressWarnings("InlineFormatString") // The scripts read better as whole texts.
 class InstallIT {
   /**
    * pip resolves the extra without an index, against the tests' libraries. conda-forge lacks two of
