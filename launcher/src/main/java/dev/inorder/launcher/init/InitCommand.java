@@ -42,24 +42,6 @@ public final class InitCommand implements Callable<Integer> {
   private static final int PORT_STEP = 10;
   private static final int PORT_TRIES = 100;
 
-  private static final String WITH_PROGRAM =
-      """
-      The program needs %s. Run it to handle your first event:
-          %s %s
-
-      Afterwards, run the node alone, and find the event at http://127.0.0.1:%s/console/
-          %snode
-      """;
-
-  private static final String WITHOUT_PROGRAM =
-      """
-      This folder has no Python or TypeScript project, so there is no program; --language writes one.
-      For Spring Boot, see docs/develop/embedded.md. Or run each of these in its own terminal:
-          %1$snode
-          %1$slisten --from beginning
-          %1$sadvance demo_order:1 demo_order.placed --data '{"total":12.5}'
-      """;
-
   @Spec private CommandSpec command = CommandSpec.create();
 
   @Option(
@@ -155,10 +137,23 @@ public final class InitCommand implements Callable<Integer> {
     var inorder =
         installer.equals(Optional.of(Language.TYPESCRIPT)) ? "npx inorder " : Hint.of("./inorder ");
     if (starter.language().isEmpty()) {
-      return WITHOUT_PROGRAM.formatted(inorder);
+      return """
+      This folder has no Python or TypeScript project, so there is no program; --language writes one.
+      For Spring Boot, see docs/develop/embedded.md. Or run each of these in its own terminal:
+          %1$snode
+          %1$slisten --from beginning
+          %1$sadvance demo_order:1 demo_order.placed --data '{"total":12.5}'
+      """
+          .formatted(inorder);
     }
     var found = starter.language().get();
-    return WITH_PROGRAM.formatted(
-        found.packages, found.interpreter, found.program, starter.port() + 2, inorder);
+    return """
+    The program needs %s. Run it to handle your first event:
+        %s %s
+
+    Afterwards, run the node alone, and find the event at http://127.0.0.1:%s/console/
+        %snode
+    """
+        .formatted(found.packages, found.interpreter, found.program, starter.port() + 2, inorder);
   }
 }

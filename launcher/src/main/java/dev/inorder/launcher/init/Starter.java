@@ -4,13 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
+import dev.inorder.launcher.subscription.WebhookSecrets;
 import dev.inorder.nodefile.NodeFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.text.Normalizer;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -33,7 +32,6 @@ record Starter(String name, int port, Engine engine, Optional<Language> language
   static final int USUAL_PORT = 8081;
 
   private static final String FALLBACK_NAME = "app";
-  private static final int SECRET_BYTES = 24;
 
   private static final String NODE =
       """
@@ -78,7 +76,7 @@ record Starter(String name, int port, Engine engine, Optional<Language> language
 
   /** Each file's path in the project, and its text. */
   SequencedMap<String, String> files() {
-    var secret = newSecret();
+    var secret = WebhookSecrets.generate();
     var files = new LinkedHashMap<String, String>();
     files.put(NODE_FILE, nodeFile(secret));
     files.put("flows/demo_order.yaml", resource("demo_order.yaml"));
@@ -105,12 +103,6 @@ record Starter(String name, int port, Engine engine, Optional<Language> language
 
   private static int webhookPort(int first) {
     return first + PORTS - 1;
-  }
-
-  private static String newSecret() {
-    var key = new byte[SECRET_BYTES];
-    new SecureRandom().nextBytes(key);
-    return "whsec_" + Base64.getEncoder().encodeToString(key);
   }
 
   private static String resource(String name) {

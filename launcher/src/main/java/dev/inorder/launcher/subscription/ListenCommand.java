@@ -23,10 +23,8 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -245,9 +243,7 @@ public final class ListenCommand extends ClientCommand {
   static final class WebhookReceiver implements AutoCloseable {
     static final String HOST = "127.0.0.1";
 
-    private static final int SECRET_BYTES = 32;
-
-    private final String secret = newSecret();
+    private final String secret = WebhookSecrets.generate();
     private final List<SealingSecret> secrets = List.of(SealingSecret.parse(secret).orElseThrow());
     private final HttpServer server;
     private final Predicate<JsonNode> handler;
@@ -293,12 +289,6 @@ public final class ListenCommand extends ClientCommand {
     @Override
     public void close() {
       server.stop(0);
-    }
-
-    private static String newSecret() {
-      var key = new byte[SECRET_BYTES];
-      new SecureRandom().nextBytes(key);
-      return "whsec_" + Base64.getEncoder().encodeToString(key);
     }
   }
 }
