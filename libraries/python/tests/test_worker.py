@@ -57,6 +57,42 @@ def test_worker_subscribes_and_the_most_specific_handler_gets_a_typed_payload(wo
     assert seen == [Priced(Decimal("1.123456789012345678")), Named(name="a"), (4, '{"a":1.50}', True)]
 
 
+@pytest.mark.parametrize("driver", ["blocking", "psycopg", "asyncpg"])
+def test_added_kind_gets_the_events_between_subscribe_and_the_start(
+    url, db, append, consumer, name, eventually, driver
+):
+    db.execute("SELECT inbox.subscribe(%s, %s)", [name, [f"job.{name}.old"]])
+    seen = []
+
+    async def note(event):
+        seen.append(event.kind)
+
+    worker = inorder.Worker(url, name)
+    worker.on(f"job.{name}.new")(note)
+    if driver == "blocking":
+        worker.subscribe()
+    else:
+        other = inorder.AsyncWorker(url.replace(":", f"+{driver}:", 1), name)
+        other.on(f"job.{name}.new")(note)
+        asyncio.run(other.subscribe())
+    append("new")
+    eventually(lambda: consumer.get(f"/subscriptions/{name}").json()["lag"] == 1)
+
+    with worker:
+        eventually(lambda: seen)
+    assert seen == [f"job.{name}.new"]
+
+
+def test_subscribe_raises_without_a_handler_or_the_grant(url, name):
+    worker = inorder.Worker(url.replace("user=app", "user=released"), name)
+    with pytest.raises(RuntimeError, match="needs a handler"):
+        worker.subscribe()
+
+    worker.on(f"job.{name}.a")(lambda event: None)
+    with pytest.raises(Exception, match="permission denied for schema inbox"):
+        worker.subscribe()
+
+
 def test_handler_can_tell_a_replayed_event_from_a_new_one(worker, append, consumer, name, eventually):
     seen = []
     worker.on(f"job.{name}.*")(lambda event: seen.append(event))

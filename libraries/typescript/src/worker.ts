@@ -81,6 +81,19 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
     setMaxListeners(0, this.#stopping.signal, this.#abandoning.signal);
   }
 
+  /** Subscribes to the handlers' kinds before it resolves, whereas a start does that in the background. */
+  async subscribe(): Promise<void> {
+    if (this.routes.size === 0) throw new Error('A worker needs a handler before it subscribes');
+    const pool = this.#newPool();
+    try {
+      await this.#subscribe(pool, { isRequired: true });
+    } catch (error) {
+      throw translated(error);
+    } finally {
+      await pool.end();
+    }
+  }
+
   /** Handles events until SIGTERM, SIGINT or `stop`, and resolves when the running transactions have ended. */
   async run(): Promise<void> {
     this.start();
@@ -177,11 +190,12 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
     }
   }
 
-  async #subscribe(pool: Pool): Promise<void> {
+  /** Unless it is required, a role without the grant leaves the subscription alone. */
+  async #subscribe(pool: Pool, { isRequired = false } = {}): Promise<void> {
     const warn = (notice: { message?: string }): void => this.#log(String(notice.message));
     await this.#transaction(guarded<PoolClient>(pool), async db => {
       const signature = `${this.#inbox}.subscribe(text, text[], text)`;
-      if (!(await db.query("SELECT WHERE has_function_privilege($1, 'EXECUTE')", [signature])).rowCount) return;
+      if (!isRequired && !(await db.query("SELECT WHERE has_function_privilege($1, 'EXECUTE')", [signature])).rowCount) return;
       const values = [this.subscription, [...this.routes.keys()], this.#options.start];
       db.on('notice', warn);
       await db.query(`SELECT ${this.#inbox}.subscribe($1, $2, $3)`, values).finally(() => db.off('notice', warn));

@@ -35,6 +35,28 @@ test('the worker subscribes, and the most specific handler gets the parsed paylo
   assert.deepEqual(seen, [12, [3, '{"a":1.50}', true]]);
 });
 
+test('an added kind gets the events between subscribe and the start', async t => {
+  const { name, worker, add, runUntil } = setUp(t);
+  await pool.query('SELECT inbox.subscribe($1, $2)', [name, [`job.${name}.old`]]);
+  const seen = [];
+  worker.on(`job.${name}.new`, async event => seen.push(event.kind));
+
+  await worker.subscribe();
+  await add('new', {});
+  await eventually(async () => JSON.parse(await consumer('GET', `/subscriptions/${name}`)).lag === 1);
+  await runUntil(() => seen.length > 0);
+
+  assert.deepEqual(seen, [`job.${name}.new`]);
+});
+
+test('subscribe rejects without a handler or the grant', async t => {
+  const name = newName(t);
+  const worker = new Worker(DATABASE_URL.replace('user=app', 'user=released'), name);
+
+  await assert.rejects(worker.subscribe(), /needs a handler/);
+  await assert.rejects(worker.on(`job.${name}`, async () => undefined).subscribe(), /permission denied for schema inbox/);
+});
+
 test('a handler can tell a replayed event from a new one', async t => {
   const { name, worker, add, runUntil } = setUp(t);
   const seen = [];

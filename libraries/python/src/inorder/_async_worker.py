@@ -31,6 +31,10 @@ class AsyncWorker(BaseWorker):
         self._loop: asyncio.AbstractEventLoop | None = None
         self._is_cancelling = False
 
+    async def subscribe(self) -> None:
+        """Subscribes to the handlers' kinds before it returns, whereas a start does that in the background."""
+        await self._subscribe(is_required=True)
+
     async def run(self) -> None:
         """Handles events until `stop`, or until the task is cancelled. It handles no signals."""
         async with self:

@@ -161,11 +161,15 @@ class BaseWorker(Handlers, ABC):
         self._must_subscribe |= not (self._subscribed_at and sqlstate(error) == _NO_SUBSCRIPTION)
         self._outage = error
 
-    async def _subscribe(self) -> None:
+    async def _subscribe(self, *, is_required: bool = False) -> None:
+        """Unless it is required, a role without the grant leaves the subscription alone."""
+        if not self._routes:
+            raise RuntimeError("A worker needs a handler before it subscribes")
+        function = f"{self._inbox}.subscribe(text, text[], text)"
         async with self._own.single() as own:
             with self._watchdog.lease(own) as lease:
                 own.on_notice(lambda message: log.warning("%s", message))
-                if (await query(own, _MAY_SUBSCRIBE, function=f"{self._inbox}.subscribe(text, text[], text)"))[0]:
+                if is_required or (await query(own, _MAY_SUBSCRIBE, function=function))[0]:
                     values = {"name": self.subscription, "kinds": list(self._routes), "start": self._settings["start"]}
                     await query(own, _SUBSCRIBE.format(self._inbox), mark=lease.mark, **values)
         self._must_subscribe, self._subscribed_at = False, time.monotonic()

@@ -19,6 +19,10 @@ class ThreadWorker(BaseWorker):
 
     _is_async = False
 
+    def subscribe(self) -> None:
+        """Subscribes to the handlers' kinds before it returns, whereas a start does that in the background."""
+        finish(self._subscribe(is_required=True))
+
     def run(self) -> None:
         """Handles events until SIGTERM, SIGINT or `stop`. Call it on the main thread."""
         run_all([self])

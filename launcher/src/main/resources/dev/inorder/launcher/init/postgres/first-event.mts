@@ -15,6 +15,15 @@ const pool = new pg.Pool({ connectionString: DATABASE_URL }).on('error', console
 await pool.query('CREATE TABLE IF NOT EXISTS demo_order (id text PRIMARY KEY, total numeric)');
 await pool.query('CREATE TABLE IF NOT EXISTS demo_invoice (order_id text, total numeric)');
 
+// The invoice commits together with the record that the event is handled.
+const worker = new Worker(DATABASE_URL, 'demo_billing')
+  .on<{ total: number }>('demo_order.placed', async (event, db) => {
+    await db.query('INSERT INTO demo_invoice VALUES ($1, $2)', [event.flowId, event.payload.total]);
+  });
+// A kind that you add to a subscription gets only later events, so subscribe before you append.
+await worker.subscribe();
+worker.start();
+
 // The order and its event commit together, or neither does.
 const order = `demo_order:${randomUUID().slice(0, 8)}`;
 await transaction(pool, async db => {
@@ -22,14 +31,6 @@ await transaction(pool, async db => {
   await append(db, order, 'demo_order.placed', { total: 12.5 });
 });
 console.log(`Committed demo_order.placed for ${order}`);
-
-// The invoice commits together with the record that the event is handled.
-// Give your own handlers a new subscription name: a new one gets the earlier events, but an added kind does not.
-const worker = new Worker(DATABASE_URL, 'demo_billing')
-  .on<{ total: number }>('demo_order.placed', async (event, db) => {
-    await db.query('INSERT INTO demo_invoice VALUES ($1, $2)', [event.flowId, event.payload.total]);
-  });
-worker.start();
 
 let invoice;
 for (let tries = 0; !invoice; tries++) {

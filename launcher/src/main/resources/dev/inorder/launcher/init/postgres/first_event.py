@@ -13,7 +13,6 @@ import psycopg
 # A URL for SQLAlchemy may name a driver, as in postgresql+asyncpg://, which psycopg would refuse.
 DATABASE_URL = re.sub(r"^(\w+)\+\w+:", r"\1:", os.environ["DATABASE_URL"])
 
-# Give your own handlers a new subscription name: a new one gets the earlier events, but an added kind does not.
 worker = inorder.Worker(DATABASE_URL, "demo_billing")
 
 
@@ -24,6 +23,9 @@ def bill(event: inorder.Event[dict[str, float]], db: psycopg.Connection) -> None
 
 
 def main() -> None:
+    # A kind that you add to a subscription gets only later events, so subscribe before you append.
+    worker.subscribe()
+
     order = f"demo_order:{uuid.uuid4().hex[:8]}"
     with psycopg.connect(DATABASE_URL, autocommit=True) as db:
         db.execute("CREATE TABLE IF NOT EXISTS demo_order (id text PRIMARY KEY, total numeric)")

@@ -116,6 +116,21 @@ class InstallIT {
 
   @ParameterizedTest
   @EnumSource
+  void firstProgramHandlesAnotherKindUnderTheSameSubscription(Language language) {
+    variables.put("DATABASE_URL", newDatabase());
+    run(language, "inorder init --port $PORT; " + language.program);
+    var rename =
+        """
+        cp flows/demo_order.yaml flows/loan.yaml
+        sed -i s/demo_order/loan/g flows/loan.yaml first*
+        """;
+    Packages.run(project, rename, Map.of());
+
+    assertThat(run(language, language.program)).contains("Handled loan.placed");
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void commandBecomesTheNodeAndGetsItsSignals(Language language) {
     var script =
         """
