@@ -108,6 +108,8 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
   start(): void {
     if (this.routes.size === 0 || this.isRunning) throw new Error('A worker needs a handler, and can start only once');
     this.isRunning = true;
+    // Handlers may have been added since a call of `subscribe`.
+    [this.#mustSubscribe, this.#subscribedAt] = [true, 0];
     this.#stopped = this.#serve();
   }
 

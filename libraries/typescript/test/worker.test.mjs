@@ -49,6 +49,19 @@ test('an added kind gets the events between subscribe and the start', async t =>
   assert.deepEqual(seen, [`job.${name}.new`]);
 });
 
+test('the start also subscribes to a kind that was added after subscribe', async t => {
+  const { name, worker, add, runUntil } = setUp(t);
+  let atFirstEvent;
+  worker.on(`job.${name}.a`, async () => { atFirstEvent = await consumer('GET', `/subscriptions/${name}`); });
+  await worker.subscribe();
+  worker.on(`job.${name}.b`, async () => undefined);
+  await add('a', {});
+
+  await runUntil(() => atFirstEvent);
+
+  assert.deepEqual(JSON.parse(atFirstEvent).kinds, [`job.${name}.a`, `job.${name}.b`]);
+});
+
 test('subscribe rejects without a handler or the grant', async t => {
   const name = newName(t);
   const worker = new Worker(DATABASE_URL.replace('user=app', 'user=released'), name);
