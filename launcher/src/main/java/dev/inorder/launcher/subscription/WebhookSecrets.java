@@ -5,7 +5,7 @@ import java.util.Base64;
 
 /** Generates the secrets that sign webhooks. */
 public final class WebhookSecrets {
-  private static final int BYTES = 24;
+  private static final int BYTES = 32;
 
   private WebhookSecrets() {}
 
