@@ -1,6 +1,7 @@
 import asyncio
 import contextlib
 import contextvars
+import importlib
 import os
 import sys
 import threading
@@ -277,6 +278,22 @@ def test_command_runs_the_workers_of_the_installed_apps(name, append, tmp_path, 
         with pytest.raises(ImproperlyConfigured, match="Several workers"):
             call_command("inorder_worker")
     assert sys.modules[f"{name}.inorder_handlers"].seen == [1]
+
+
+def test_subscribe_includes_the_handlers_of_all_installed_apps(name, consumer, tmp_path, monkeypatch):
+    modules = {
+        "shop": f"import inorder.django\nworker = inorder.django.Worker('{name}')\n",
+        "refund": f"from {name}shop.inorder_handlers import worker\n",
+    }
+    for app, text in modules.items():
+        (tmp_path / f"{name}{app}").mkdir()
+        (tmp_path / f"{name}{app}/inorder_handlers.py").write_text(f"{text}worker.on('job.{app}')(lambda event: None)")
+    monkeypatch.syspath_prepend(tmp_path)
+
+    with override_settings(INSTALLED_APPS=["inorder.django", *(name + app for app in modules)]):
+        importlib.import_module(f"{name}shop.inorder_handlers").worker.subscribe()
+
+    assert sorted(consumer.get(f"/subscriptions/{name}").json()["kinds"]) == ["job.refund", "job.shop"]
 
 
 @pytest.mark.parametrize("use", [lambda db: db.cursor(), lambda db: inorder.append(db, "A", "job.a")])

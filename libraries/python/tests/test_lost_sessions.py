@@ -190,3 +190,19 @@ def test_slow_reader_of_a_copy_is_left_alone(proxy, name, append, rows, eventual
     with worker:
         assert eventually(rows) == [1]
     assert caplog.text == ""
+
+
+@pytest.mark.parametrize("driver", ["blocking", "psycopg", "asyncpg"])
+def test_subscribe_gives_up_on_a_lost_session(proxy, name, monkeypatch, driver):
+    async def handle(event):
+        pass
+
+    monkeypatch.setattr("inorder._base_worker._SUBSCRIBE_TIMEOUT", 0.2)
+    proxy.lose_after = b".subscribe("
+    is_blocking = driver == "blocking"
+    url = proxy.url.replace(":", f"+{driver}:", 1)
+    worker = inorder.Worker(url, name) if is_blocking else inorder.AsyncWorker(url, name)
+    worker.on(f"job.{name}.a")(handle)
+
+    with pytest.raises(TimeoutError, match="subscribe got no response"):
+        worker.subscribe() if is_blocking else asyncio.run(worker.subscribe())

@@ -5,7 +5,7 @@ import os
 import re
 import sys
 import threading
-from concurrent.futures import Future
+from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass
 from decimal import Decimal
 
@@ -19,6 +19,9 @@ from sqlalchemy.orm import DeclarativeBase, Mapped, Session, mapped_column, scop
 
 import inorder
 from inorder import Event
+
+WAITING_FOR_THIS_TRANSACTION = """SELECT count(*) FROM pg_locks JOIN pg_locks AS held USING (transactionid)
+    WHERE NOT pg_locks.granted AND held.pid = pg_backend_pid()"""
 
 
 @dataclass
@@ -91,6 +94,30 @@ def test_subscribe_raises_without_a_handler_or_the_grant(url, name):
     worker.on(f"job.{name}.a")(lambda event: None)
     with pytest.raises(Exception, match="permission denied for schema inbox"):
         worker.subscribe()
+
+
+def test_handler_is_refused_after_subscribe(url, name):
+    worker = inorder.Worker(url, name)
+    worker.on(f"job.{name}.a")(lambda event: None)
+    worker.subscribe()
+
+    with pytest.raises(ValueError, match=r"before subscribe\(\)"):
+        worker.on(f"job.{name}.b")(lambda event: None)
+
+
+def test_serializable_subscribe_succeeds_beside_another_one(url, db, consumer, name, eventually):
+    db.execute("SELECT inbox.subscribe(%s, '{job.a}')", [name])
+    worker = inorder.Worker(f"{url}&options=-cdefault_transaction_isolation%3Dserializable", name)
+    worker.on("job.c")(lambda event: None)
+
+    with ThreadPoolExecutor() as threads:
+        with db.transaction():
+            db.execute("SELECT inbox.subscribe(%s, '{job.b}')", [name])
+            subscribing = threads.submit(worker.subscribe)
+            eventually(lambda: db.execute(WAITING_FOR_THIS_TRANSACTION).fetchone()[0])
+        subscribing.result()
+
+    assert consumer.get(f"/subscriptions/{name}").json()["kinds"] == ["job.a", "job.b", "job.c"]
 
 
 def test_handler_can_tell_a_replayed_event_from_a_new_one(worker, append, consumer, name, eventually):

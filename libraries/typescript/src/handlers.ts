@@ -37,6 +37,7 @@ export class Handlers<Db> {
   protected readonly routes = new Map<string, Map<number, Handler<Record<string, unknown>, Db>>>();
   protected isExternal = false;
   protected isRunning = false;
+  protected hasSubscribed = false;
   readonly #warnOnce = onceEach(message => this.log(`${this.subscription}: ${message}`));
 
   constructor(readonly subscription: string, private readonly log: (message: string, error?: unknown) => void = logToConsole) {
@@ -57,6 +58,7 @@ export class Handlers<Db> {
     }
     for (const kind of [kinds].flat()) {
       if (!/^(\*|[\w.@-]+(\.\*)?)$/.test(kind)) throw new TypeError(`${kind} must be like order.placed, order.* or *`);
+      if (this.hasSubscribed) throw new TypeError(`Add the handler for ${kind} before subscribe(), or it gets no earlier events`);
       const route = this.routes.get(kind) ?? new Map();
       if (typeof handler !== 'function' || this.isRunning || versions.some(version => route.has(version))) {
         throw new TypeError(`${kind} needs one handler per version, which is the second argument and is added before the start`);

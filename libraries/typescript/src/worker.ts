@@ -44,6 +44,8 @@ const REPLAY = `split_part(split_part(
 const REPLAY_COLUMNS = `nullif(substr(${REPLAY}, 2), '')::bigint AS replayed_at, left(${REPLAY}, 1) = '1' AS is_history`;
 const HEARTBEAT_MS = 10_000;
 const NO_SUBSCRIPTION = '42704';
+const SERIALIZATION_FAILURE = '40001';
+const SUBSCRIBE_ATTEMPTS = 10;
 
 /** Handles a subscription's events, in order within each flow. What a handler writes through `db` happens once. */
 export class Worker<Source extends Orm | Pool = Pool> extends Handlers<TransactionOf<Source>> {
@@ -84,11 +86,16 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
   /** Subscribes to the handlers' kinds before it resolves, whereas a start does that in the background. */
   async subscribe(): Promise<void> {
     if (this.routes.size === 0) throw new Error('A worker needs a handler before it subscribes');
+    this.hasSubscribed = true;
     const pool = this.#newPool();
     try {
-      await this.#subscribe(pool, { isRequired: true });
-    } catch (error) {
-      throw translated(error);
+      for (let attempt = 1; ; attempt++) {
+        try {
+          return await this.#subscribe(pool, { isRequired: true });
+        } catch (error) {
+          if (codeOf(error) !== SERIALIZATION_FAILURE || attempt === SUBSCRIBE_ATTEMPTS) throw translated(error);
+        }
+      }
     } finally {
       await pool.end();
     }
@@ -108,7 +115,7 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
   start(): void {
     if (this.routes.size === 0 || this.isRunning) throw new Error('A worker needs a handler, and can start only once');
     this.isRunning = true;
-    // Handlers may have been added since a call of `subscribe`.
+    // A restore may have undone an earlier call of `subscribe`.
     [this.#mustSubscribe, this.#subscribedAt] = [true, 0];
     this.#stopped = this.#serve();
   }

@@ -49,17 +49,29 @@ test('an added kind gets the events between subscribe and the start', async t =>
   assert.deepEqual(seen, [`job.${name}.new`]);
 });
 
-test('the start also subscribes to a kind that was added after subscribe', async t => {
-  const { name, worker, add, runUntil } = setUp(t);
-  let atFirstEvent;
-  worker.on(`job.${name}.a`, async () => { atFirstEvent = await consumer('GET', `/subscriptions/${name}`); });
-  await worker.subscribe();
-  worker.on(`job.${name}.b`, async () => undefined);
-  await add('a', {});
+test('a handler is refused after subscribe', async t => {
+  const { name, worker } = setUp(t);
+  await worker.on(`job.${name}.a`, async () => undefined).subscribe();
 
-  await runUntil(() => atFirstEvent);
+  assert.throws(() => worker.on(`job.${name}.b`, async () => undefined), /before subscribe\(\)/);
+});
 
-  assert.deepEqual(JSON.parse(atFirstEvent).kinds, [`job.${name}.a`, `job.${name}.b`]);
+test('a serializable subscribe succeeds beside another one', async t => {
+  const name = newName(t);
+  const worker = new Worker({ connectionString: DATABASE_URL, options: '-c default_transaction_isolation=serializable' }, name);
+  const waiting = `SELECT FROM pg_locks JOIN pg_locks AS held USING (transactionid)
+    WHERE NOT pg_locks.granted AND held.pid = pg_backend_pid()`;
+  await pool.query('SELECT inbox.subscribe($1, $2)', [name, ['job.a']]);
+
+  let subscribing;
+  await transaction(pool, async db => {
+    await db.query('SELECT inbox.subscribe($1, $2)', [name, ['job.b']]);
+    subscribing = worker.on('job.c', async () => undefined).subscribe();
+    await eventually(async () => (await db.query(waiting)).rowCount > 0);
+  });
+  await subscribing;
+
+  assert.deepEqual(JSON.parse(await consumer('GET', `/subscriptions/${name}`)).kinds, ['job.a', 'job.b', 'job.c']);
 });
 
 test('subscribe rejects without a handler or the grant', async t => {

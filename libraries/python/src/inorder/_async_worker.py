@@ -33,7 +33,7 @@ class AsyncWorker(BaseWorker):
 
     async def subscribe(self) -> None:
         """Subscribes to the handlers' kinds before it returns, whereas a start does that in the background."""
-        await self._subscribe(is_required=True)
+        await self._subscribe_now()
 
     async def run(self) -> None:
         """Handles events until `stop`, or until the task is cancelled. It handles no signals."""

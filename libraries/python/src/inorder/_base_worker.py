@@ -36,6 +36,9 @@ _FAIL = "SELECT {}.fail(:name, :flow_id, CAST(:seq AS bigint), :error, :source)"
 _MAY_SUBSCRIBE = "SELECT has_function_privilege(:function, 'EXECUTE')"
 _SUBSCRIBE = f"SELECT {{}}.subscribe(:name, :kinds, :start) FROM {MARK}"
 _NO_SUBSCRIPTION = "42704"
+_SERIALIZATION_FAILURE = "40001"
+_SUBSCRIBE_TIMEOUT = 60
+_NO_RESPONSE = f"subscribe got no response in {_SUBSCRIBE_TIMEOUT} s; it waits for a lock, or its session is lost"
 _REPLACED_LIMIT = 32
 _DJANGO_WRITE = (
     "Django's connection is not in the event's transaction, so a retry or a crash would repeat this write or hook."
@@ -161,18 +164,34 @@ class BaseWorker(Handlers, ABC):
         self._must_subscribe |= not (self._subscribed_at and sqlstate(error) == _NO_SUBSCRIPTION)
         self._outage = error
 
-    async def _subscribe(self, *, is_required: bool = False) -> None:
-        """Unless it is required, a role without the grant leaves the subscription alone."""
-        if not self._routes:
-            raise RuntimeError("A worker needs a handler before it subscribes")
-        function = f"{self._inbox}.subscribe(text, text[], text)"
+    async def _subscribe(self) -> None:
         async with self._own.single() as own:
             with self._watchdog.lease(own) as lease:
-                own.on_notice(lambda message: log.warning("%s", message))
-                if is_required or (await query(own, _MAY_SUBSCRIBE, function=function))[0]:
-                    values = {"name": self.subscription, "kinds": list(self._routes), "start": self._settings["start"]}
-                    await query(own, _SUBSCRIBE.format(self._inbox), mark=lease.mark, **values)
+                if (await query(own, _MAY_SUBSCRIBE, function=f"{self._inbox}.subscribe(text, text[], text)"))[0]:
+                    await self._call_subscribe(own, lease.mark)
         self._must_subscribe, self._subscribed_at = False, time.monotonic()
+
+    async def _subscribe_now(self) -> None:
+        """The watchdog runs only after a start, so this call has a time limit instead."""
+        if not self._routes:
+            raise RuntimeError("A worker needs a handler before it subscribes")
+        self._has_subscribed = True
+        async with self._own.single() as own:
+            deadline = time.monotonic() + _SUBSCRIBE_TIMEOUT
+            with self._timer(_SUBSCRIBE_TIMEOUT, own.cut):
+                while True:
+                    try:
+                        return await self._call_subscribe(own, mark=0)
+                    except Exception as error:
+                        if time.monotonic() >= deadline:
+                            raise TimeoutError(f"{self.subscription}: {_NO_RESPONSE}") from error
+                        if sqlstate(error) != _SERIALIZATION_FAILURE:
+                            raise
+
+    async def _call_subscribe(self, own: Native, mark: int) -> None:
+        own.on_notice(lambda message: log.warning("%s", message))
+        values = {"name": self.subscription, "kinds": list(self._routes), "start": self._settings["start"]}
+        await query(own, _SUBSCRIBE.format(self._inbox), mark=mark, **values)
 
     async def _handle_batch(self) -> bool:
         """Returns whether there were events."""

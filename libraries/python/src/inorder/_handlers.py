@@ -81,7 +81,7 @@ class Handlers:
             raise ValueError("The subscription's name must have 1 to 64 letters, digits, _ or -")
         self.subscription = subscription
         self._routes: dict[str, dict[int | None, Route]] = {}  # by kind, and then by version
-        self._is_external = self._is_running = False
+        self._is_external = self._is_running = self._has_subscribed = False
         self._outage: BaseException | None = None
         self._stopped: list[tuple[Callable[..., object], RuntimeError]] = []  # each handler with the reason
 
@@ -112,6 +112,8 @@ class Handlers:
         keys = list(product(kinds, _versions(schema)))
 
         def register(handler: Handler) -> Handler:
+            if self._has_subscribed:
+                raise ValueError(f"Add the handler for {kinds} before subscribe(), or it gets no earlier events")
             if self._is_running or any(version in self._routes.get(kind, ()) for kind, version in keys):
                 raise ValueError(f"{kinds} can have only one handler per version, which is added before the start")
             self._check(handler)

@@ -21,7 +21,7 @@ class ThreadWorker(BaseWorker):
 
     def subscribe(self) -> None:
         """Subscribes to the handlers' kinds before it returns, whereas a start does that in the background."""
-        finish(self._subscribe(is_required=True))
+        finish(self._subscribe_now())
 
     def run(self) -> None:
         """Handles events until SIGTERM, SIGINT or `stop`. Call it on the main thread."""

@@ -54,6 +54,12 @@ class Worker(DjangoHandlers, ThreadWorker):
     def _inbox(self) -> str:
         return quoted(self._given_inbox or setting("INBOX"))
 
+    def subscribe(self) -> None:
+        """Subscribes to the kinds of the handlers in all installed apps before it returns."""
+        discover_workers()
+        driver_for(connection(self.using), is_async=False)  # This refuses a wrong alias or engine.
+        super().subscribe()
+
     def _start(self) -> None:
         driver_for(connection(self.using), is_async=False)  # This refuses a wrong alias or engine.
         super()._start()
