@@ -1,9 +1,13 @@
 package dev.inorder.system.workers;
 
+import static dev.inorder.system.StackTest.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.FreePort;
 import dev.inorder.fixtures.PostgresServer;
+import dev.inorder.launcher.stack.NodeProcess;
+import dev.inorder.launcher.stack.Surroundings;
+import dev.inorder.system.release.Build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,6 +131,40 @@ class InstallIT {
     Packages.run(project, rename, Map.of());
 
     assertThat(run(language, language.program)).contains("Handled loan.placed");
+  }
+
+  /** The previous release creates the schemas, keeps running on them, and is the second source. */
+  @ParameterizedTest
+  @EnumSource
+  void firstProgramBillsASecondSourceBesideAReleasedReplica(Language language) throws IOException {
+    var url = newDatabase();
+    variables.put("DATABASE_URL", url);
+    project = Files.createDirectory(project.resolve("shop"));
+    run(language, "inorder init --port $PORT");
+    var file = project.resolve("inorder.yaml");
+    try (var other = releasedNode("other", "")) {
+      var upstream = "  other: { url: '%s', from: beginning }\n".formatted(other.producer().url());
+      Files.writeString(file, Files.readString(file) + upstream);
+      var keys =
+          "database: %s\nupstreams:\n  shop: { from: beginning }\n%s".formatted(url, upstream);
+      try (var replica = releasedNode("shop", keys)) {
+        placeOrder(other, 1);
+        placeOrder(replica, 2);
+        assertThat(run(language, language.program)).containsPattern(HANDLED);
+        placeOrder(other, 3);
+        placeOrder(replica, 4);
+
+        // The program ends with its own invoice, which may be before the others.
+        var totals =
+            "psql -qAtX \"$DATABASE_URL\" -c 'SELECT total FROM demo_invoice WHERE total < 5 ORDER BY 1'";
+        await()
+            .untilAsserted(() -> {
+              assertThat(run(language, language.program)).containsPattern(HANDLED);
+              assertThat(Packages.run(project, totals, variables)).isEqualTo("1\n2\n3\n4\n");
+            });
+        assertThat(replica.consumer().get("/missed").body().path("items")).isEmpty();
+      }
+    }
   }
 
   @ParameterizedTest
@@ -255,6 +293,22 @@ class InstallIT {
     assertThat(Packages.run(folder, script, variables))
         .containsPattern("^inorder: The package inorder-node-\\w+-\\w+ is missing")
         .endsWith("exit code 70\n");
+  }
+
+  private NodeProcess releasedNode(String name, String keys) {
+    var surroundings =
+        Surroundings.closed(Build.PREVIOUS.home(), project.resolveSibling(name + "-released"));
+    var node = new NodeProcess(name, surroundings.forAShortLife(), System.out::println);
+    node.configure("flows: '%s'\n%s".formatted(project.resolve("flows"), keys));
+    node.start(Map.of());
+    node.awaitStart();
+    return node;
+  }
+
+  private static void placeOrder(NodeProcess node, int total) {
+    var path = "/flows/demo_order:%d/advance?event_id=new".formatted(total);
+    var event = "{\"kind\":\"demo_order.placed\",\"payload\":{\"total\":%d}}".formatted(total);
+    assertThat(node.producer().post(path, event).status()).isEqualTo(201);
   }
 
   private static String newDatabase() {
