@@ -63,7 +63,7 @@ mutation: ## run mutation tests on the domain rules (over an hour)
 	mvn test -Pmutation -Dtest=None -DexcludedGroups= \
 	  -pl event-contract,producer-service,consumer-service,relay-worker -am
 
-bench: ## measure throughput and latency on an idle machine (about 70 minutes)
+bench: ## measure throughput and latency on an idle machine (one to two hours)
 	./inorder bench --json docs/performance.json
 
 microbench: ## measure parsing, serialising and deciding one event (three minutes)
