@@ -63,8 +63,9 @@ mutation: ## run mutation tests on the domain rules (over an hour)
 	mvn test -Pmutation -Dtest=None -DexcludedGroups= \
 	  -pl event-contract,producer-service,consumer-service,relay-worker -am
 
-bench: ## measure throughput and latency on an idle machine (one to two hours)
-	./inorder bench --json docs/performance.json
+bench: ## measure throughput and latency on an idle machine (about 35 minutes)
+	./inorder bench --json docs/performance.json \
+	  --only 'advances, (1|4|16|64) connections($$|, random)|batches|a second$$|drain of 1000000|flood|typed events'
 
 microbench: ## measure parsing, serialising and deciding one event (three minutes)
 	./inorder microbench

@@ -280,7 +280,8 @@ def test_command_runs_the_workers_of_the_installed_apps(name, append, tmp_path, 
     assert sys.modules[f"{name}.inorder_handlers"].seen == [1]
 
 
-def test_subscribe_includes_the_handlers_of_all_installed_apps(name, consumer, tmp_path, monkeypatch):
+@pytest.mark.parametrize("call", ["subscribe", "start"])
+def test_subscription_has_the_kinds_of_all_installed_apps(name, consumer, eventually, tmp_path, monkeypatch, call):
     modules = {
         "shop": f"import inorder.django\nworker = inorder.django.Worker('{name}')\n",
         "refund": f"from {name}shop.inorder_handlers import worker\n",
@@ -291,7 +292,12 @@ def test_subscribe_includes_the_handlers_of_all_installed_apps(name, consumer, t
     monkeypatch.syspath_prepend(tmp_path)
 
     with override_settings(INSTALLED_APPS=["inorder.django", *(name + app for app in modules)]):
-        importlib.import_module(f"{name}shop.inorder_handlers").worker.subscribe()
+        worker = importlib.import_module(f"{name}shop.inorder_handlers").worker
+        if call == "subscribe":
+            worker.subscribe()
+        else:
+            with worker:
+                eventually(lambda: consumer.get(f"/subscriptions/{name}").is_success)
 
     assert sorted(consumer.get(f"/subscriptions/{name}").json()["kinds"]) == ["job.refund", "job.shop"]
 

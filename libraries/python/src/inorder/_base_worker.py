@@ -75,6 +75,10 @@ class Run:
     replaced: int = 0
 
 
+def _log_notice(message: str) -> None:
+    log.warning("%s", message)
+
+
 class _Replaced(BaseException):
     """Ends a job that waited so long for a connection that another has taken its place, or that is cancelled."""
 
@@ -166,6 +170,7 @@ class BaseWorker(Handlers, ABC):
 
     async def _subscribe(self) -> None:
         async with self._own.single() as own:
+            own.on_notice(_log_notice)
             with self._watchdog.lease(own) as lease:
                 if (await query(own, _MAY_SUBSCRIBE, function=f"{self._inbox}.subscribe(text, text[], text)"))[0]:
                     await self._call_subscribe(own, lease.mark)
@@ -177,6 +182,7 @@ class BaseWorker(Handlers, ABC):
             raise RuntimeError("A worker needs a handler before it subscribes")
         self._has_subscribed = True
         async with self._own.single() as own:
+            own.on_notice(_log_notice)
             deadline = time.monotonic() + _SUBSCRIBE_TIMEOUT
             with self._timer(_SUBSCRIBE_TIMEOUT, own.cut):
                 while True:
@@ -189,7 +195,6 @@ class BaseWorker(Handlers, ABC):
                             raise
 
     async def _call_subscribe(self, own: Native, mark: int) -> None:
-        own.on_notice(lambda message: log.warning("%s", message))
         values = {"name": self.subscription, "kinds": list(self._routes), "start": self._settings["start"]}
         await query(own, _SUBSCRIBE.format(self._inbox), mark=mark, **values)
 

@@ -56,13 +56,16 @@ class Worker(DjangoHandlers, ThreadWorker):
 
     def subscribe(self) -> None:
         """Subscribes to the kinds of the handlers in all installed apps before it returns."""
-        discover_workers()
-        driver_for(connection(self.using), is_async=False)  # This refuses a wrong alias or engine.
+        self._prepare()
         super().subscribe()
 
     def _start(self) -> None:
-        driver_for(connection(self.using), is_async=False)  # This refuses a wrong alias or engine.
+        self._prepare()
         super()._start()
+
+    def _prepare(self) -> None:
+        autodiscover_modules("inorder_handlers")  # A kind that another app adds later would get no history.
+        driver_for(connection(self.using), is_async=False)  # This refuses a wrong alias or engine.
 
     def _run_job(self, job: Job, run: Run) -> None:
         try:
