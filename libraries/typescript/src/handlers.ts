@@ -58,7 +58,7 @@ export class Handlers<Db> {
     }
     for (const kind of [kinds].flat()) {
       if (!/^(\*|[\w.@-]+(\.\*)?)$/.test(kind)) throw new TypeError(`${kind} must be like order.placed, order.* or *`);
-      if (this.hasSubscribed) throw new TypeError(`Add the handler for ${kind} before subscribe(), or it gets no earlier events`);
+      if (this.hasSubscribed) throw new TypeError(`The handler for ${kind} must be added before subscribe()`);
       const route = this.routes.get(kind) ?? new Map();
       if (typeof handler !== 'function' || this.isRunning || versions.some(version => route.has(version))) {
         throw new TypeError(`${kind} needs one handler per version, which is the second argument and is added before the start`);

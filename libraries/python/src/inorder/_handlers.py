@@ -113,7 +113,7 @@ class Handlers:
 
         def register(handler: Handler) -> Handler:
             if self._has_subscribed:
-                raise ValueError(f"Add the handler for {kinds} before subscribe(), or it gets no earlier events")
+                raise ValueError(f"The handler for {', '.join(kinds)} must be added before subscribe()")
             if self._is_running or any(version in self._routes.get(kind, ()) for kind, version in keys):
                 raise ValueError(f"{kinds} can have only one handler per version, which is added before the start")
             self._check(handler)

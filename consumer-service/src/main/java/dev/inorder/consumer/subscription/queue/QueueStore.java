@@ -7,6 +7,7 @@ import dev.inorder.consumer.source.OriginStore;
 import dev.inorder.consumer.store.SourceTable;
 import dev.inorder.consumer.subscription.definition.Backlog;
 import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.definition.KindPatterns;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.queue.SqlQueueFiller.Filled;
@@ -145,11 +146,15 @@ public final class QueueStore {
     long history =
         before.isEmpty() ? 0 : accounting(subscription).history(before, definition.kinds());
     if (history > 0) {
+      var added =
+          definition.kinds().stream().filter(kind -> !KindPatterns.covers(before, kind)).toList();
       LOG.warn(
-          "subscription {} has new kinds, whose {} stored events{} are not queued; inorder subscriptions replay with --kinds queues them",
+          "subscription {} has new kinds, whose stored events{} are not queued ({}); to queue them, run inorder subscriptions replay {} --kinds '{}' --reason TEXT",
           subscription.name(),
+          label().map(" from "::concat).orElse(""),
           history,
-          label().map(" from "::concat).orElse(""));
+          subscription.name(),
+          String.join(",", added));
     }
   }
 
