@@ -13,6 +13,7 @@ import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -102,20 +103,21 @@ public final class AccountingStore {
 
   /**
    * Counts the latest stored events that the subscription has passed, and that only its new kinds
-   * include.
+   * include, by kind.
    */
-  long history(List<String> oldKinds, List<String> newKinds) {
+  Map<String, Long> history(List<String> oldKinds, List<String> newKinds) {
     return KindPatterns.coversAll(oldKinds, newKinds)
-        ? 0
+        ? Map.of()
         : database.read(view ->
             events(view)
                 .countLatest(kind ->
                     KindPatterns.covers(newKinds, kind) && !KindPatterns.covers(oldKinds, kind)));
   }
 
-  /** Counts the same for kinds that the subscription is about to get. */
+  /** Adds up the same for kinds that the subscription is about to get. */
   public long history(List<String> newKinds) {
-    return history(database.read(view -> KindHistoryTable.find(view, id)).ever(), newKinds);
+    var oldKinds = database.read(view -> KindHistoryTable.find(view, id)).ever();
+    return history(oldKinds, newKinds).values().stream().mapToLong(Long::longValue).sum();
   }
 
   /** Whether resent events are waiting. */

@@ -1,5 +1,7 @@
 package dev.inorder.consumer.subscription.queue;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.inorder.consumer.continuity.LostSubscriptionStore;
 import dev.inorder.consumer.continuity.QueueRule;
 import dev.inorder.consumer.model.Effect;
@@ -7,7 +9,6 @@ import dev.inorder.consumer.source.OriginStore;
 import dev.inorder.consumer.store.SourceTable;
 import dev.inorder.consumer.subscription.definition.Backlog;
 import dev.inorder.consumer.subscription.definition.Definition;
-import dev.inorder.consumer.subscription.definition.KindPatterns;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.queue.SqlQueueFiller.Filled;
@@ -21,6 +22,7 @@ import dev.inorder.storage.Transaction;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -33,6 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class QueueStore {
   private static final Logger LOG = LoggerFactory.getLogger("inorder");
+  private static final int LOGGED_KINDS = 100;
   private static final String LAST_EFFECT = "SELECT coalesce(max(position), 0) FROM effect";
 
   private final SqlQueuedEvents events = new SqlQueuedEvents();
@@ -143,18 +146,18 @@ public final class QueueStore {
               ? filler(tx, subscription, feed).changeKinds(definition)
               : List.of();
         });
-    long history =
-        before.isEmpty() ? 0 : accounting(subscription).history(before, definition.kinds());
-    if (history > 0) {
-      var added =
-          definition.kinds().stream().filter(kind -> !KindPatterns.covers(before, kind)).toList();
+    Map<String, Long> history =
+        before.isEmpty() ? Map.of() : accounting(subscription).history(before, definition.kinds());
+    if (!history.isEmpty()) {
       LOG.warn(
-          "subscription {} has new kinds, whose stored events{} are not queued ({}); to queue them, run inorder subscriptions replay {} --kinds '{}' --reason TEXT",
+          "subscription {} has new kinds, whose stored events{} are not queued: {}{}; to replay only those, see docs/develop/subscriptions.md#changing-a-subscription",
           subscription.name(),
           label().map(" from "::concat).orElse(""),
-          history,
-          subscription.name(),
-          String.join(",", added));
+          history.entrySet().stream()
+              .limit(LOGGED_KINDS)
+              .map(kind -> kind.getValue() + " of " + kind.getKey())
+              .collect(joining(", ")),
+          history.size() > LOGGED_KINDS ? ", and more kinds" : "");
     }
   }
 

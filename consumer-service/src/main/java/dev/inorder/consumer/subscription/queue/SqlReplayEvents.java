@@ -10,7 +10,9 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
 import dev.inorder.storage.Snapshot;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
@@ -115,12 +117,13 @@ record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
         Optional.empty());
   }
 
-  /** Counts the events of some kinds among the latest effects. */
-  long countLatest(Predicate<String> kinds) {
-    return sum(
-        view.list(
-            LATEST, row -> kinds.test(row.text(1)) ? row.integer(2) : 0L, read, LATEST_COUNTED),
-        Long::longValue);
+  /** Counts the events of each of some kinds among the latest effects. */
+  Map<String, Long> countLatest(Predicate<String> kinds) {
+    var counts =
+        new TreeMap<>(
+            view.map(LATEST, row -> row.text(1), row -> row.integer(2), read, LATEST_COUNTED));
+    counts.keySet().removeIf(kinds.negate());
+    return counts;
   }
 
   /** An upper bound for the events of any replay. */

@@ -44,18 +44,21 @@ class NewKindWarningTest extends KindFixture {
   }
 
   @Test
-  void warningNamesTheReplayOfOnlyTheAddedKinds() {
+  void warningAfterAWildcardCountsOnlyTheKindsThatWereLeftOut() {
     kinds("log.a");
-    apply(event("A", 1, "log.b", "{}"), event("A", 2, "log.a", "{}"));
+    apply(
+        event("A", 1, "log.c", "{}"),
+        event("A", 2, "log.b", "{}"),
+        event("A", 3, "log.b", "{}"),
+        event("A", 4, "log.a", "{}"));
     awaitHandled("s");
 
-    kinds("log.a", "log.b", "other.*");
+    kinds("log.*");
 
     eventually(() ->
         assertThat(log.list)
             .extracting(ILoggingEvent::getFormattedMessage)
-            .anySatisfy(line ->
-                assertThat(line)
-                    .contains("are not queued (1)", "replay s --kinds 'log.b,other.*'")));
+            .anySatisfy(
+                line -> assertThat(line).contains("are not queued: 2 of log.b, 1 of log.c;")));
   }
 }
