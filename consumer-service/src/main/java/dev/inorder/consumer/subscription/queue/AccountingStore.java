@@ -7,16 +7,17 @@ import dev.inorder.consumer.subscription.definition.SkipTable;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.queue.Replay.Withdrawn;
+import dev.inorder.consumer.subscription.queue.SqlReplayEvents.KindCount;
 import dev.inorder.event.FlowId;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Records, lists and clears the misses of one subscription in one source, lists its skips, and
@@ -102,22 +103,21 @@ public final class AccountingStore {
   }
 
   /**
-   * Counts the latest stored events that the subscription has passed, and that only its new kinds
-   * include, by kind.
+   * Counts the latest stored events that the subscription has passed up to a position, and that
+   * only its new kinds include.
    */
-  Map<String, Long> history(List<String> oldKinds, List<String> newKinds) {
+  List<KindCount> history(List<String> oldKinds, List<String> newKinds, long last) {
+    Predicate<String> isNew =
+        kind -> KindPatterns.covers(newKinds, kind) && !KindPatterns.covers(oldKinds, kind);
     return KindPatterns.coversAll(oldKinds, newKinds)
-        ? Map.of()
-        : database.read(view ->
-            events(view)
-                .countLatest(kind ->
-                    KindPatterns.covers(newKinds, kind) && !KindPatterns.covers(oldKinds, kind)));
+        ? List.of()
+        : database.read(view -> events(view).countLatest(isNew, last));
   }
 
-  /** Adds up the same for kinds that the subscription is about to get. */
+  /** Counts the same for kinds that the subscription is about to get. */
   public long history(List<String> newKinds) {
     var oldKinds = database.read(view -> KindHistoryTable.find(view, id)).ever();
-    return history(oldKinds, newKinds).values().stream().mapToLong(Long::longValue).sum();
+    return history(oldKinds, newKinds, Long.MAX_VALUE).stream().mapToLong(KindCount::events).sum();
   }
 
   /** Whether resent events are waiting. */

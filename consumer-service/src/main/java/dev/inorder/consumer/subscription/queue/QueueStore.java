@@ -1,7 +1,5 @@
 package dev.inorder.consumer.subscription.queue;
 
-import static java.util.stream.Collectors.joining;
-
 import dev.inorder.consumer.continuity.LostSubscriptionStore;
 import dev.inorder.consumer.continuity.QueueRule;
 import dev.inorder.consumer.model.Effect;
@@ -22,7 +20,6 @@ import dev.inorder.storage.Transaction;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -35,7 +32,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class QueueStore {
   private static final Logger LOG = LoggerFactory.getLogger("inorder");
-  private static final int LOGGED_KINDS = 100;
   private static final String LAST_EFFECT = "SELECT coalesce(max(position), 0) FROM effect";
 
   private final SqlQueuedEvents events = new SqlQueuedEvents();
@@ -139,25 +135,22 @@ public final class QueueStore {
     if (seen.filter(feed -> feed.hasKindsOf(definition)).isPresent()) {
       return;
     }
-    List<String> before =
+    record Before(List<String> kinds, long position) {}
+    var before =
         database.writeReadCommitted(tx -> {
           var feed = lock(tx, subscription);
-          return feed.kinds().equals(seen.map(ReadPosition::kinds).orElse(""))
-              ? filler(tx, subscription, feed).changeKinds(definition)
-              : List.of();
+          List<String> kinds =
+              feed.kinds().equals(seen.map(ReadPosition::kinds).orElse(""))
+                  ? filler(tx, subscription, feed).changeKinds(definition)
+                  : List.of();
+          return new Before(kinds, feed.position());
         });
-    Map<String, Long> history =
-        before.isEmpty() ? Map.of() : accounting(subscription).history(before, definition.kinds());
-    if (!history.isEmpty()) {
-      LOG.warn(
-          "subscription {} has new kinds, whose stored events{} are not queued: {}{}; to replay only those, see docs/develop/subscriptions.md#changing-a-subscription",
-          subscription.name(),
-          label().map(" from "::concat).orElse(""),
-          history.entrySet().stream()
-              .limit(LOGGED_KINDS)
-              .map(kind -> kind.getValue() + " of " + kind.getKey())
-              .collect(joining(", ")),
-          history.size() > LOGGED_KINDS ? ", and more kinds" : "");
+    if (!before.kinds.isEmpty()) {
+      var history =
+          accounting(subscription).history(before.kinds, definition.kinds(), before.position);
+      if (!history.isEmpty()) {
+        LOG.warn("{}", NewKindWarning.of(subscription.name(), label(), history));
+      }
     }
   }
 

@@ -10,9 +10,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.Kind;
 import dev.inorder.storage.Snapshot;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
@@ -77,9 +75,9 @@ record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
 
   private static final String LATEST =
       """
-      SELECT kind, count(*) FROM (
-        SELECT kind, flow_id, seq, voided_to FROM effect WHERE position <= ? ORDER BY position DESC LIMIT (SELECT ?)
-      ) AS effect WHERE %s GROUP BY kind\
+      SELECT kind, count(*), max(at) FROM (
+        SELECT kind, flow_id, seq, voided_to, at FROM effect WHERE position <= ? ORDER BY position DESC LIMIT (SELECT ?)
+      ) AS effect WHERE %s GROUP BY kind ORDER BY kind\
       """
           .formatted(SubscriptionFeedTable.IS_HANDED_ON);
 
@@ -106,6 +104,8 @@ record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
     }
   }
 
+  record KindCount(String kind, long events, long lastAppliedAt) {}
+
   private record DeletedCount(Optional<String> type, long flows, long events, boolean isErased) {}
 
   Job start(Replay replay, long events) {
@@ -117,13 +117,17 @@ record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
         Optional.empty());
   }
 
-  /** Counts the events of each of some kinds among the latest effects. */
-  Map<String, Long> countLatest(Predicate<String> kinds) {
-    var counts =
-        new TreeMap<>(
-            view.map(LATEST, row -> row.text(1), row -> row.integer(2), read, LATEST_COUNTED));
-    counts.keySet().removeIf(kinds.negate());
-    return counts;
+  /** Counts the events of each of some kinds among the latest effects up to a position. */
+  List<KindCount> countLatest(Predicate<String> kinds, long last) {
+    return view
+        .list(
+            LATEST,
+            row -> new KindCount(row.text(1), row.integer(2), row.integer(3)),
+            Math.min(read, last),
+            LATEST_COUNTED)
+        .stream()
+        .filter(count -> kinds.test(count.kind))
+        .toList();
   }
 
   /** An upper bound for the events of any replay. */

@@ -7,7 +7,11 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.inorder.fixtures.Engine;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +26,10 @@ import org.slf4j.LoggerFactory;
 @Tag("proof")
 @Isolated("reads the log")
 class NewKindWarningTest extends KindFixture {
+  private static final Pattern WARNING =
+      Pattern.compile(
+          "at least 2; .* replay s .*--kinds (?<kinds>\\S+) --until (?<until>\\S+) --dry-run");
+
   private final Logger logger = (Logger) LoggerFactory.getLogger("inorder");
   private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 
@@ -44,21 +52,28 @@ class NewKindWarningTest extends KindFixture {
   }
 
   @Test
-  void warningAfterAWildcardCountsOnlyTheKindsThatWereLeftOut() {
+  void replayOfTheWarningHasOnlyTheEventsThatAWildcardHasAdded() {
     kinds("log.a");
-    apply(
-        event("A", 1, "log.c", "{}"),
-        event("A", 2, "log.b", "{}"),
-        event("A", 3, "log.b", "{}"),
-        event("A", 4, "log.a", "{}"));
+    apply(event("A", 1, "log.c", "{}"), event("A", 2, "log.b", "{}"), event("A", 3, "log.a", "{}"));
+    awaitHandled("s");
+    kinds("log.*");
+    eventually(() -> assertThat(command()).isPresent());
+    var command = command().orElseThrow();
+    var until = Instant.parse(command.group("until"));
+    eventually(() -> assertThat(Instant.now()).isAfter(until));
+    apply(event("A", 4, "log.b", "{}"));
     awaitHandled("s");
 
-    kinds("log.*");
+    assertThat(command.group("kinds")).isEqualTo("log.b,log.c");
+    var replay =
+        "{\"kinds\":[\"log.b\",\"log.c\"],\"until\":\"%s\",\"dry_run\":true,\"actor\":\"a\",\"reason\":\"r\"}";
+    var preview = consumer.post("/subscriptions/s/replay", replay.formatted(until)).body();
+    assertThat(preview.path("events").asInt()).as("%s", preview).isEqualTo(2);
+  }
 
-    eventually(() ->
-        assertThat(log.list)
-            .extracting(ILoggingEvent::getFormattedMessage)
-            .anySatisfy(
-                line -> assertThat(line).contains("are not queued: 2 of log.b, 1 of log.c;")));
+  private Optional<MatchResult> command() {
+    return log.list.stream()
+        .flatMap(line -> WARNING.matcher(line.getFormattedMessage()).results())
+        .findFirst();
   }
 }
