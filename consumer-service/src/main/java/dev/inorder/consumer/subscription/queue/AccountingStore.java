@@ -7,7 +7,6 @@ import dev.inorder.consumer.subscription.definition.SkipTable;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.queue.Replay.Withdrawn;
-import dev.inorder.consumer.subscription.queue.SqlReplayEvents.KindCount;
 import dev.inorder.event.FlowId;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;

@@ -2,7 +2,6 @@ package dev.inorder.consumer.subscription.queue;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.inorder.consumer.subscription.queue.SqlReplayEvents.KindCount;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -19,11 +18,15 @@ final class NewKindWarning {
   static String of(String subscription, Optional<String> source, List<KindCount> history) {
     var named = history.stream().limit(NAMED_KINDS).toList();
     long last = named.stream().mapToLong(KindCount::lastAppliedAt).max().orElseThrow();
-    return "subscription %1$s has new kinds, whose stored events are not queued: at least %2$d%3$s; to preview their replay, run inorder subscriptions replay %1$s%4$s --kinds %5$s --until %6$s --dry-run"
+    return "subscription %s has new kinds, whose stored events are not queued: at least %d%s; to preview their replay%s, run inorder subscriptions replay %s%s --kinds %s --until %s --dry-run"
         .formatted(
             subscription,
             named.stream().mapToLong(KindCount::events).sum(),
             named.size() < history.size() ? ", and those of further kinds" : "",
+            named.stream().anyMatch(KindCount::hasNoEndInTime)
+                ? ", which may repeat handled events of its last millisecond"
+                : "",
+            subscription,
             source.map(" --source "::concat).orElse(""),
             named.stream().map(KindCount::kind).collect(joining(",")),
             Instant.ofEpochMilli(last + 1));

@@ -75,8 +75,8 @@ record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
 
   private static final String LATEST =
       """
-      SELECT kind, count(*), max(at) FROM (
-        SELECT kind, flow_id, seq, voided_to, at FROM effect WHERE position <= ? ORDER BY position DESC LIMIT (SELECT ?)
+      SELECT kind, count(*), max(at), CASE WHEN max(at) >= (SELECT at FROM effect WHERE position > ?1 ORDER BY position LIMIT 1) THEN 1 ELSE 0 END FROM (
+        SELECT kind, flow_id, seq, voided_to, at FROM effect WHERE position <= ?1 ORDER BY position DESC LIMIT (SELECT ?2)
       ) AS effect WHERE %s GROUP BY kind ORDER BY kind\
       """
           .formatted(SubscriptionFeedTable.IS_HANDED_ON);
@@ -104,8 +104,6 @@ record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
     }
   }
 
-  record KindCount(String kind, long events, long lastAppliedAt) {}
-
   private record DeletedCount(Optional<String> type, long flows, long events, boolean isErased) {}
 
   Job start(Replay replay, long events) {
@@ -122,11 +120,11 @@ record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
     return view
         .list(
             LATEST,
-            row -> new KindCount(row.text(1), row.integer(2), row.integer(3)),
+            row -> new KindCount(row.text(1), row.integer(2), row.integer(3), row.integer(4) == 1),
             Math.min(read, last),
             LATEST_COUNTED)
         .stream()
-        .filter(count -> kinds.test(count.kind))
+        .filter(count -> kinds.test(count.kind()))
         .toList();
   }
 

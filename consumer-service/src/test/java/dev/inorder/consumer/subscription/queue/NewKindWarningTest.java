@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 class NewKindWarningTest extends KindFixture {
   private static final Pattern WARNING =
       Pattern.compile(
-          "at least 2; .* replay s .*--kinds (?<kinds>\\S+) --until (?<until>\\S+) --dry-run");
+          "their replay(?<caution>.*), run .* replay s .*--kinds (?<kinds>\\S+) --until (?<until>\\S+) --dry-run");
 
   private final Logger logger = (Logger) LoggerFactory.getLogger("inorder");
   private final ListAppender<ILoggingEvent> log = new ListAppender<>();
@@ -64,11 +64,32 @@ class NewKindWarningTest extends KindFixture {
     apply(event("A", 4, "log.b", "{}"));
     awaitHandled("s");
 
+    assertThat(command.group("caution")).isEmpty();
     assertThat(command.group("kinds")).isEqualTo("log.b,log.c");
     var replay =
-        "{\"kinds\":[\"log.b\",\"log.c\"],\"until\":\"%s\",\"dry_run\":true,\"actor\":\"a\",\"reason\":\"r\"}";
-    var preview = consumer.post("/subscriptions/s/replay", replay.formatted(until)).body();
+        "{\"kinds\":[\"log.b\",\"log.c\"],\"until\":\"%s\",\"dry_run\":true,\"actor\":\"a\",\"reason\":\"r\"}"
+            .formatted(until);
+    var preview = consumer.post("/subscriptions/s/replay", replay).body();
     assertThat(preview.path("events").asInt()).as("%s", preview).isEqualTo(2);
+  }
+
+  @Test
+  void warningSaysWhenNoTimeSeparatesTheEventsThatWereLeftOut() {
+    kinds("log.a");
+    apply(event("A", 1, "log.b", "{}"), event("A", 2, "log.a", "{}"));
+    awaitHandled("s");
+    failQueueingOfSeq(3);
+    apply(event("A", 3, "log.a", "{}"), event("A", 4, "log.b", "{}"));
+    consumer.tables().change("UPDATE effect SET at = (SELECT max(at) FROM effect)");
+
+    // A PUT would first read the backlog.
+    consumer
+        .tables()
+        .change("UPDATE subscription SET definition = replace(definition, 'log.a', 'log.*')");
+
+    eventually(() -> assertThat(command()).isPresent());
+    assertThat(command().orElseThrow().group("caution")).contains("may repeat handled events");
+    allowQueueing();
   }
 
   private Optional<MatchResult> command() {
