@@ -3,19 +3,14 @@ package dev.inorder.node.feed;
 import static dev.inorder.node.feed.CommandRun.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.inorder.fixtures.Engine;
+import dev.inorder.fixtures.LoggedWarnings;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.slf4j.LoggerFactory;
 
 /** A proxy makes a reader and its producer look like release 0.3 to each other. */
 @Tag("proof")
@@ -23,21 +18,7 @@ import org.slf4j.LoggerFactory;
 class OldPeerTest extends Network {
   private static final String ONLY_ORDERS = BEGINNING + ", types: [order]";
 
-  private final Logger logger = (Logger) LoggerFactory.getLogger("inorder");
-  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
-
-  @BeforeEach
-  void readLog() {
-    log.start();
-    logger.addAppender(log);
-    logger.setLevel(Level.WARN);
-  }
-
-  @AfterEach
-  void stopReadingLog() {
-    logger.setLevel(null);
-    logger.detachAppender(log);
-  }
+  @AutoClose private final LoggedWarnings log = new LoggedWarnings();
 
   @Test
   void droppedTypeMakesEachEndNameTheOtherOnce() throws Exception {
@@ -119,11 +100,6 @@ class OldPeerTest extends Network {
   }
 
   private List<String> warnings() {
-    synchronized (log) {
-      return log.list.stream()
-          .map(ILoggingEvent::getFormattedMessage)
-          .filter(line -> line.contains("too old"))
-          .toList();
-    }
+    return log.containing("too old");
   }
 }

@@ -2,19 +2,16 @@ package dev.inorder.producer.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import dev.inorder.fixtures.LoggedWarnings;
 import dev.inorder.producer.RunningProducer;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.slf4j.LoggerFactory;
 
 /** Progress updates as the relays and consumers of earlier releases send them. */
 @Isolated("reads the log")
@@ -26,22 +23,16 @@ class OldPeerCheckTest {
   private static final String CONSUMER_0_2 = ",\"capabilities\":[\"typed_events\"]";
   private static final String CONSUMER_0_3 = ",\"capabilities\":[\"typed_events\",\"deletion\"]";
 
-  private final Logger logger = (Logger) LoggerFactory.getLogger("inorder");
-  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+  @AutoClose private final LoggedWarnings log = new LoggedWarnings();
   private final RunningProducer producer;
 
   OldPeerCheckTest(@TempDir Path folder) {
     producer = RunningProducer.in(folder);
-    log.start();
-    logger.addAppender(log);
-    logger.setLevel(Level.WARN);
   }
 
   @AfterEach
   void close() {
     producer.close();
-    logger.setLevel(null);
-    logger.detachAppender(log);
   }
 
   @Test
@@ -132,11 +123,6 @@ class OldPeerCheckTest {
   }
 
   private List<String> warnings() {
-    synchronized (log) {
-      return log.list.stream()
-          .map(ILoggingEvent::getFormattedMessage)
-          .filter(line -> line.contains("too old"))
-          .toList();
-    }
+    return log.containing("too old");
   }
 }

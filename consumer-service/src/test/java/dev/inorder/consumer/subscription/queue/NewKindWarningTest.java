@@ -2,24 +2,18 @@ package dev.inorder.consumer.subscription.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.inorder.fixtures.Engine;
+import dev.inorder.fixtures.LoggedWarnings;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.slf4j.LoggerFactory;
 
 @ParameterizedClass
 @MethodSource("dev.inorder.fixtures.Engine#all")
@@ -30,25 +24,10 @@ class NewKindWarningTest extends KindFixture {
       Pattern.compile(
           "their replay(?<caution>.*), run .* replay s .*--kinds (?<kinds>\\S+) --until (?<until>\\S+) --dry-run");
 
-  private final Logger logger = (Logger) LoggerFactory.getLogger("inorder");
-  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+  @AutoClose private final LoggedWarnings log = new LoggedWarnings();
 
   NewKindWarningTest(Engine engine) {
     super(engine);
-  }
-
-  @BeforeEach
-  void readLog() {
-    log.list = new CopyOnWriteArrayList<>();
-    log.start();
-    logger.addAppender(log);
-    logger.setLevel(Level.WARN);
-  }
-
-  @AfterEach
-  void stopReadingLog() {
-    logger.setLevel(null);
-    logger.detachAppender(log);
   }
 
   @Test
@@ -93,8 +72,8 @@ class NewKindWarningTest extends KindFixture {
   }
 
   private Optional<MatchResult> command() {
-    return log.list.stream()
-        .flatMap(line -> WARNING.matcher(line.getFormattedMessage()).results())
+    return log.containing("has new kinds").stream()
+        .flatMap(line -> WARNING.matcher(line).results())
         .findFirst();
   }
 }
