@@ -64,7 +64,7 @@ COPY --from=build /image/libraries/ /opt/inorder/lib/
 COPY build/image/ LICENSE THIRD-PARTY.md /opt/inorder/
 WORKDIR /var/lib/inorder
 ENV PATH=/opt/java/bin:$PATH LANG=C.UTF-8 LOG_FORMAT=json
-LABEL org.opencontainers.image.version=0.5.0-SNAPSHOT org.opencontainers.image.licenses=Apache-2.0
+LABEL org.opencontainers.image.version=0.6.0-SNAPSHOT org.opencontainers.image.licenses=Apache-2.0
 
 
 # Sends one event through all three programs, to list the classes that each image archives.

@@ -6,7 +6,7 @@
 
   <groupId>dev.inorder</groupId>
   <artifactId>inorder</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.6.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Inorder</name>
   <description>An ordered transactional outbox and inbox for services that talk over a network</description>

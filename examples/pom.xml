@@ -20,7 +20,7 @@
   </modules>
 
   <properties>
-    <inorder.version>0.5.0-SNAPSHOT</inorder.version>
+    <inorder.version>0.6.0-SNAPSHOT</inorder.version>
     <java.version>25</java.version>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
   </properties>

@@ -6,7 +6,7 @@ resources: [node.yaml]
 images:
   - name: inorder-node
     newName: registry.example/inorder-node
-    newTag: 0.5.0-SNAPSHOT
+    newTag: 0.6.0-SNAPSHOT
 
 # A node reads its configuration only at start. The generated names end in a hash of the
 # contents, so a change replaces the pods.

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.inorder</groupId>
     <artifactId>libraries</artifactId>
-    <version>0.5.0-SNAPSHOT</version>
+    <version>0.6.0-SNAPSHOT</version>
   </parent>
   <artifactId>inorder-test</artifactId>
   <name>Inorder: test kit</name>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.inorder</groupId>
     <artifactId>library-tests</artifactId>
-    <version>0.5.0-SNAPSHOT</version>
+    <version>0.6.0-SNAPSHOT</version>
   </parent>
   <artifactId>library-tests-boot-4</artifactId>
   <name>Inorder: library tests on Spring Boot 4</name>
