@@ -21,7 +21,8 @@ import org.junit.jupiter.params.provider.Arguments;
 public enum Release {
   V0_2("0.2", "44a1cedc", 9, 9),
   V0_3("0.3", "5c62a616", 17, 16),
-  V0_4("0.4", "adf0ffbd", 22, 19);
+  V0_4("0.4", "adf0ffbd", 22, 19),
+  V0_5("0.5", "3b30cea4", 23, 25);
 
   public static final String WEBHOOK_SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
   static final String SECOND_SOURCE = "ca020556-75c7-4975-a8c3-11dfa8059fd8";

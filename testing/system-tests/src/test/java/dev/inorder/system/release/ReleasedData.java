@@ -31,7 +31,7 @@ public record ReleasedData(String producer, String consumer) {
 
   /** A server that wrote these rows would be past their transaction IDs. */
   static final String PASS_TRANSACTION_IDS =
-      "DO $$ BEGIN WHILE pg_current_xact_id() < '2000' LOOP COMMIT; END LOOP; END $$";
+      "DO $$ BEGIN WHILE pg_current_xact_id() < '10000' LOOP COMMIT; END LOOP; END $$";
 
   /** The clock of this machine may be behind the one that wrote the dump. */
   private static final String MAKE_DUE = "UPDATE producer.outbox SET ready_at = position";
