@@ -27,8 +27,6 @@ final class AppendGuard {
   static ResultSet query(Connection connection, PreparedStatement statement) throws SQLException {
     try {
       statement.execute();
-    } catch (UnsupportedOperationException testKitOfRelease04) {
-      return statement.executeQuery();
     } catch (SQLException e) {
       // Separate statements, because autosave=conservative would put a savepoint before several.
       if (!SqlErrors.followsEarlierError(e) && tryToRun(connection, "ROLLBACK TO " + SAVEPOINT)) {
@@ -56,7 +54,7 @@ final class AppendGuard {
     try (var statement = connection.createStatement()) {
       statement.execute(sql);
       return true;
-    } catch (SQLException | UnsupportedOperationException e) {
+    } catch (SQLException e) {
       return false;
     }
   }

@@ -60,13 +60,13 @@ final class Declaration {
     }
   }
 
-  /** Does nothing if the consumer has no such function, or the role no grant for it. */
+  /** Does nothing if the schema does not exist yet, or the role may not call {@code subscribe}. */
   synchronized void runIfDue(Transactions transactions, WorkerLog log) throws Exception {
     boolean isFirst = isDue;
     if (isFirst || System.nanoTime() - declaredAt >= renewal) {
       transactions.run(connection -> {
-        if (schema.offers(connection, FUNCTION)
-            && (announce(connection, isFirst ? "starting" : "running") || isFirst)) {
+        if (schema.offers(connection, FUNCTION)) {
+          announce(connection, isFirst ? "starting" : "running");
           subscribe(connection, log);
         }
       });
@@ -77,18 +77,14 @@ final class Declaration {
     }
   }
 
-  /**
-   * Tells {@code subscribe} that the kinds are renewed. Returns false if they are not, or the
-   * consumer is too old for that.
-   */
-  private boolean announce(Connection connection, String state) throws SQLException {
-    if (renewal == Long.MAX_VALUE || !schema.offers(connection, "subscription_claim")) {
-      return false;
+  /** Tells {@code subscribe} that the kinds are renewed, if they are. */
+  private void announce(Connection connection, String state) throws SQLException {
+    if (renewal == Long.MAX_VALUE) {
+      return;
     }
     try (var statement = connection.prepareStatement(SET_CALLER)) {
       statement.setString(1, state);
       statement.execute();
-      return true;
     }
   }
 

@@ -167,7 +167,7 @@ record NodeSchemas(PreparedNode node, JdbcTemplate jdbc) {
   }
 
   private Optional<String> owner(String schema) {
-    // The schemas of releases 0.1 and 0.2 have no name until a node has migrated them.
+    // This runs before the migrations, which may be the ones that create the table.
     if (!exists("SELECT WHERE to_regclass(?) IS NOT NULL", schema + ".own_name")) {
       return Optional.empty();
     }

@@ -1,7 +1,6 @@
 package dev.inorder.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.fixtures.PostgresServer;
@@ -21,7 +20,7 @@ class DeclarationTest {
   private final PGSimpleDataSource connections = new PGSimpleDataSource();
 
   @Test
-  void renewalRemovesAnExpiredKindAndIsLeftOutAtAnOlderConsumer() throws Exception {
+  void renewalRemovesAnExpiredKind() throws Exception {
     var url = PostgresServer.newPlace();
     PostgresDatabase.open(
             url, Pools.UNSHARED, ConsumerSchema.POSTGRES, InstantSource.system(), ignored -> {})
@@ -45,9 +44,6 @@ class DeclarationTest {
     assertThat(execute("SELECT definition FROM subscription"))
         .contains("a.plain", "a.new")
         .doesNotContain("a.old");
-
-    execute("DROP FUNCTION subscription_claim");
-    assertThatNoException().isThrownBy(() -> declaration.runIfDue(transactions, log));
   }
 
   private String execute(String sql) throws SQLException {

@@ -35,7 +35,6 @@ final class TrustedConnections implements FastAppend {
       FROM pg_catalog.pg_proc AS append JOIN pg_catalog.pg_namespace AS own ON own.oid = pronamespace
       WHERE proname = 'append_validated' AND own.oid = pg_catalog.to_regnamespace(?)
         AND pg_catalog.has_schema_privilege(own.oid, 'USAGE') AND pg_catalog.has_function_privilege(append.oid, 'EXECUTE')
-        AND EXISTS (SELECT FROM pg_catalog.pg_class WHERE relname = 'outbox_unqueued' AND relnamespace = own.oid)
         AND NOT EXISTS (
           SELECT FROM pg_catalog.pg_roles AS other WHERE pg_catalog.pg_has_role(session_user, other.oid, 'MEMBER')
           AND pg_catalog.has_function_privilege(other.oid, append.oid, 'EXECUTE') AND NOT pg_catalog.pg_has_role(other.oid, proowner, 'USAGE'))\
