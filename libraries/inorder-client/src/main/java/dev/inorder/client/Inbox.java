@@ -7,17 +7,16 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The SQL that a worker runs for one subscription. */
 final class Inbox {
-  /** This is what the SQL function {@code replay_of} reads, which release 0.4 lacks. */
-  private static final String REPLAY =
-      "pg_catalog.split_part(pg_catalog.split_part(pg_catalog.current_setting('inorder.replays', true), pg_catalog.concat(pg_catalog.chr(10), seq, ' ', flow_id, pg_catalog.chr(9)), 2), pg_catalog.chr(10), 1)";
-
   private static final String TAKE =
-      guarded("committed_at, traceparent, attempt", "take_with_context");
-  private static final String TAKE_WITHOUT_CONTEXT =
-      guarded("NULL::pg_catalog.timestamptz, NULL, 0", "take");
+      BatchGuard.ENABLE
+          + "; SELECT source, flow_id, seq, event_id, kind, schema, payload, committed_at, traceparent, attempt, replayed_at, is_history, "
+          + BatchGuard.MARK
+          + " FROM %1$s.take_with_context(?, ?), %1$s.replay_of(flow_id, seq); "
+          + BatchGuard.DECLARE;
 
   private static final String FAIL = "SELECT %s.fail(?, ?, ?, ?, ?)";
   private static final String TRY_LOCK =
@@ -29,18 +28,9 @@ final class Inbox {
   private final SchemaName schema;
   private final String subscription;
 
-  /** Checked before each take until it is true, and again after an error. */
-  private volatile boolean hasContext;
-
   Inbox(SchemaName schema, String subscription) {
     this.schema = schema;
     this.subscription = subscription;
-  }
-
-  private static String guarded(String context, String function) {
-    return "%s; SELECT source, flow_id, seq, event_id, kind, schema, payload, %s, %s, %s FROM %%s.%s(?, ?); %s"
-        .formatted(
-            BatchGuard.ENABLE, context, REPLAY, BatchGuard.MARK, function, BatchGuard.DECLARE);
   }
 
   /** If there are events, the transaction cannot commit until its {@link BatchGuard} allows it. */
@@ -50,9 +40,7 @@ final class Inbox {
           "The worker's connection is in autocommit mode, so events would count as handled before their handler ran. Give it the connection of an open transaction",
           "25P01");
     }
-    try (var statement =
-        connection.prepareStatement(
-            schema.in(hasContext(connection) ? TAKE : TAKE_WITHOUT_CONTEXT))) {
+    try (var statement = connection.prepareStatement(schema.in(TAKE))) {
       statement.setString(1, subscription);
       statement.setInt(2, limit);
       List<ReceivedEvent> events = new ArrayList<>();
@@ -65,37 +53,29 @@ final class Inbox {
       }
       return List.copyOf(events);
     } catch (SQLException e) {
-      hasContext = false;
       throw explain(e);
     }
   }
 
-  /** A consumer of an earlier release offers only {@code take}. */
-  private boolean hasContext(Connection connection) throws SQLException {
-    boolean isOffered = hasContext || schema.offers(connection, "take_with_context");
-    hasContext = isOffered;
-    return isOffered;
+  private static ReceivedEvent event(ResultSet row) throws SQLException {
+    return new ReceivedEvent(
+        row.getString(1),
+        row.getString(2),
+        row.getLong(3),
+        row.getString(4),
+        row.getString(5),
+        row.getInt(6),
+        row.getString(7),
+        time(row, 8),
+        row.getString(9),
+        row.getInt(10),
+        time(row, 11),
+        row.getBoolean(12));
   }
 
-  private static ReceivedEvent event(ResultSet row) throws SQLException {
-    var committedAt = row.getObject(8, OffsetDateTime.class);
-    var event =
-        new ReceivedEvent(
-            row.getString(1),
-            row.getString(2),
-            row.getLong(3),
-            row.getString(4),
-            row.getString(5),
-            row.getInt(6),
-            row.getString(7),
-            committedAt == null ? null : committedAt.toInstant(),
-            row.getString(9),
-            row.getInt(10));
-    var replay = row.getString(11);
-    return replay == null || replay.isEmpty()
-        ? event
-        : event.replayed(
-            Instant.ofEpochMilli(Long.parseLong(replay.substring(1))), replay.startsWith("1"));
+  private static @Nullable Instant time(ResultSet row, int column) throws SQLException {
+    var time = row.getObject(column, OffsetDateTime.class);
+    return time == null ? null : time.toInstant();
   }
 
   void fail(Connection connection, ReceivedEvent event, Throwable cause) throws SQLException {

@@ -10,15 +10,13 @@ import org.jspecify.annotations.Nullable;
  * @param event the event
  * @param state the flow's state after the event
  * @param previousSeq the flow's last handled seq in this subscription, or 0
+ * @param afterReplay if the event was waiting when a replay queued history before it, that replay's
+ *     time
  */
-public record Webhook(String id, ReceivedEvent event, String state, long previousSeq) {
+public record Webhook(
+    String id, ReceivedEvent event, String state, long previousSeq, @Nullable Instant afterReplay) {
   /** The event's {@link ReceivedEvent#replayedAt}. */
   public @Nullable Instant replayedAt() {
     return event.replayedAt();
-  }
-
-  /** If the event was waiting when a replay queued history before it, that replay's time. */
-  public @Nullable Instant afterReplay() {
-    return ReceivedEvent.ReceivedContext.of(event).afterReplay();
   }
 }

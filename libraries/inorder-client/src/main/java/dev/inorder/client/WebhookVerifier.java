@@ -87,17 +87,18 @@ public final class WebhookVerifier {
             event.path("event_id").asText(),
             event.path("kind").asText(),
             event.path("schema").asInt(),
-            payload.get(0));
-    new ReceivedEvent.ReceivedContext(
+            payload.getFirst(),
             time(body.path("committed_at").asText()),
             body.path("traceparent").textValue(),
             body.path("attempt").asInt(),
             time(body.path("replayed_at").asText()),
-            body.path("is_history").asBoolean(),
-            time(body.path("after_replay").asText()))
-        .attachTo(received);
+            body.path("is_history").asBoolean());
     return new Webhook(
-        id, received, body.path("state").asText(), body.path("previous_seq").asLong());
+        id,
+        received,
+        body.path("state").asText(),
+        body.path("previous_seq").asLong(),
+        time(body.path("after_replay").asText()));
   }
 
   private static @Nullable Instant time(String text) {

@@ -62,20 +62,21 @@ class WorkerIT extends WorkerFixture {
   }
 
   @Test
-  void databaseWithOnlyTakeWorksAndItsUpgradeIsNoticed() throws SQLException {
+  void tooOldDatabaseIsAnOutageThatNamesTheRemedyAndEndsWithItsUpgrade() throws SQLException {
     List<Integer> attempts = new CopyOnWriteArrayList<>();
-    Stack.POSTGRES.query("ALTER FUNCTION inbox.take_with_context RENAME TO hidden");
+    Stack.POSTGRES.query("ALTER FUNCTION inbox.replay_of RENAME TO hidden");
     try {
       queue("A");
-      start(worker((connection, event) -> attempts.add(event.attempt())));
-      Stack.awaitLag(name, 0);
+      var worker = start(worker((connection, event) -> attempts.add(event.attempt())));
+      Stack.eventually(() ->
+          assertThat(worker.outage().toString())
+              .contains("replay_of", "Start a current Inorder consumer"));
+      assertThat(attempts).isEmpty();
     } finally {
-      Stack.POSTGRES.query("ALTER FUNCTION inbox.hidden RENAME TO take_with_context");
+      Stack.POSTGRES.query("ALTER FUNCTION inbox.hidden RENAME TO replay_of");
     }
-    Stack.append("log." + name, List.of(name + ":A"));
 
-    Stack.eventually(() -> assertThat(attempts).containsExactly(0, 1));
-    assertThat(retries).isEmpty();
+    Stack.eventually(() -> assertThat(attempts).containsExactly(1));
   }
 
   @Test
