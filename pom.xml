@@ -76,8 +76,7 @@
     <cloudevents.version>4.0.1</cloudevents.version>
     <errorprone.version>2.54.0</errorprone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
-    <!-- Later ones fail a whole batch for a lone surrogate in one name, which changes a released result. -->
-    <jackson.version>2.22.3</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <javalin.version>7.3.0</javalin.version>
     <jmh.version>1.37</jmh.version>
@@ -579,7 +578,7 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${java.home}/bin/java</executable>
                   <includePluginDependencies>true</includePluginDependencies>
                   <arguments>
                     <argument>-XX:+UseSerialGC</argument>
@@ -630,26 +629,6 @@
       </properties>
       <build>
         <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>a-java-that-can-read-the-tests</id>
-                <goals>
-                  <goal>enforce</goal>
-                </goals>
-                <configuration>
-                  <rules>
-                    <requireJavaVersion>
-                      <version>[25,)</version>
-                      <message>PIT finds no tests unless Maven itself runs in a JDK 25 or newer: set JAVA_HOME to one</message>
-                    </requireJavaVersion>
-                  </rules>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <groupId>org.pitest</groupId>
             <artifactId>pitest-maven</artifactId>
@@ -735,8 +714,6 @@
                   <goal>jar</goal>
                 </goals>
                 <configuration>
-                  <!-- event-contract has an empty maven.compiler.release, which Javadoc rejects. -->
-                  <release>25</release>
                   <doclint>none</doclint>
                   <quiet>true</quiet>
                   <detectOfflineLinks>false</detectOfflineLinks>
@@ -805,8 +782,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <!-- Jars of newer ones depend on the umask, and on the Java that Maven itself runs on. -->
-          <version>3.3.0</version>
+          <version>3.5.1</version>
           <configuration>
             <archive>
               <manifest>
@@ -903,15 +879,16 @@
               <configuration>
                 <oldVersion>
                   <file>
-                    <path>${maven.multiModuleProjectDirectory}/testing/system-tests/src/test/released/0.4/jars/${project.artifactId}.jar</path>
+                    <path>${maven.multiModuleProjectDirectory}/testing/system-tests/src/test/released/0.5/jars/${project.artifactId}.jar</path>
                   </file>
                 </oldVersion>
                 <parameter>
                   <onlyModified>true</onlyModified>
                   <excludes>
                     <exclude>dev.inorder.*.internal</exclude>
-                    <!-- japicmp takes a new annotation element for an abstract method, although it has a default. -->
-                    <exclude>dev.inorder.spring.InorderHandler#external()</exclude>
+                    <!-- These records have gained a component. -->
+                    <exclude>dev.inorder.client.Webhook#Webhook(java.lang.String,dev.inorder.client.ReceivedEvent,java.lang.String,long)</exclude>
+                    <exclude>dev.inorder.event.Json$Members#Json$Members(java.util.Map,java.util.Set,int)</exclude>
                   </excludes>
                   <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
                   <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
@@ -932,15 +909,32 @@
         <version>3.8.0</version>
         <executions>
           <execution>
+            <id>java-and-maven</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <!-- Also with -Dquick, which is how users build. -->
+              <skip>false</skip>
+              <rules>
+                <requireJavaVersion>
+                  <version>25</version>
+                  <message>Inorder needs a JDK 25 or newer, but Maven runs on Java ${java.version}. Install one, for example Temurin, and set JAVA_HOME to it.</message>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                  <message>Inorder needs Maven 3.10 or newer, but this is Maven ${maven.version}.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+          <execution>
             <id>one-version-of-everything</id>
             <goals>
               <goal>enforce</goal>
             </goals>
             <configuration>
               <rules>
-                <requireMavenVersion>
-                  <version>3.10</version>
-                </requireMavenVersion>
                 <requirePluginVersions />
                 <banDuplicatePomDependencyVersions />
                 <dependencyConvergence />
@@ -952,39 +946,16 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <!-- Maven prints this id where no such JDK is found, so it says what to do. -->
-            <id>install a JDK 25 or newer, for example Temurin, or set JAVA_HOME to one</id>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[25,)</version>
-              <!-- Also where Maven runs in such a JDK: the java on the PATH may be older all the same. -->
-              <useJdk>Never</useJdk>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
         <configuration>
-          <fork>true</fork>
           <showWarnings>true</showWarnings>
           <failOnWarning>true</failOnWarning>
           <parameters>true</parameters>
           <compilerArgs>
-            <arg>-Xlint:all,-options,-path,-processing,-serial,-try,-requires-automatic,-classfile</arg>
+            <arg>-Xlint:all,-path,-processing,-serial,-try,-requires-automatic,-classfile</arg>
             <!-- Linking each concatenation at its first use would slow every start. -->
             <arg>-XDstringConcat=inline</arg>
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J-Xms256m</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -1008,7 +979,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.home}/bin/java</executable>
               <includePluginDependencies>true</includePluginDependencies>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>

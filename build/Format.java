@@ -12,8 +12,7 @@ import java.util.List;
 
 /**
  * Formats every Java file below the working directory, or with {@code check} only says which are
- * not formatted. The formatter needs a JDK 25, and Maven may run on an older one, so the build
- * starts this file in the JDK that it compiles with.
+ * not formatted.
  */
 class Format {
   public static void main(String[] arguments) throws IOException {

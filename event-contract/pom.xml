@@ -11,15 +11,6 @@
   <artifactId>event-contract</artifactId>
   <name>Inorder: event contract</name>
 
-  <properties>
-    <!-- inorder-client uses this module on Java 17. The released class Payload names a type of
-         Java 21, so `release` cannot be used; Java17Test checks the API of all other classes. -->
-    <maven.compiler.release />
-    <maven.compiler.source>17</maven.compiler.source>
-    <maven.compiler.target>17</maven.compiler.target>
-    <maven.compiler.testRelease>25</maven.compiler.testRelease>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

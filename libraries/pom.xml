@@ -21,9 +21,10 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
-    <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-boot-4.version>4.2.1</spring-boot-4.version>
+    <spring.version>7.1.1</spring.version>
+    <!-- For its health classes, and for the tests that prove that the libraries run on it. -->
+    <spring-boot-3.version>3.5.16</spring-boot-3.version>
   </properties>
 
   <profiles>

@@ -11,9 +11,4 @@
   </parent>
   <artifactId>node-api</artifactId>
   <name>Inorder: API of the embedded node</name>
-
-  <properties>
-    <!-- The Spring Boot starter uses this module. -->
-    <maven.compiler.release>17</maven.compiler.release>
-  </properties>
 </project>

@@ -12,11 +12,6 @@
   <artifactId>flow-rules</artifactId>
   <name>Inorder: flow rules</name>
 
-  <properties>
-    <!-- inorder-client uses this module. -->
-    <maven.compiler.release>17</maven.compiler.release>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.inorder</groupId>

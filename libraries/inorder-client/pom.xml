@@ -23,6 +23,11 @@
       <artifactId>postgresql</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.datatype</groupId>
+      <artifactId>jackson-datatype-jsr310</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -56,10 +61,6 @@
                     <include>org.slf4j:slf4j-api</include>
                   </includes>
                 </bannedDependencies>
-                <enforceBytecodeVersion>
-                  <maxJdkVersion>17</maxJdkVersion>
-                  <ignoredScopes>test</ignoredScopes>
-                </enforceBytecodeVersion>
               </rules>
             </configuration>
           </execution>

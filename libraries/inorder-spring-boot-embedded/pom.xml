@@ -32,7 +32,7 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-actuator</artifactId>
-      <version>${spring-boot-3.version}</version>
+      <version>${spring-boot-4.version}</version>
       <optional>true</optional>
       <exclusions>
         <exclusion>
@@ -44,7 +44,7 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-actuator-autoconfigure</artifactId>
-      <version>${spring-boot-3.version}</version>
+      <version>${spring-boot-4.version}</version>
       <optional>true</optional>
       <exclusions>
         <exclusion>
@@ -56,7 +56,7 @@
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-web</artifactId>
-      <version>6.2.19</version>
+      <version>${spring.version}</version>
       <optional>true</optional>
       <exclusions>
         <exclusion>
@@ -68,13 +68,13 @@
     <dependency>
       <groupId>jakarta.servlet</groupId>
       <artifactId>jakarta.servlet-api</artifactId>
-      <version>6.0.0</version>
+      <version>6.1.0</version>
       <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
-      <version>1.15.12</version>
+      <version>${micrometer.version}</version>
       <optional>true</optional>
     </dependency>
   </dependencies>

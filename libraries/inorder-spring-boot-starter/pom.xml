@@ -22,10 +22,10 @@
       <artifactId>node-api</artifactId>
     </dependency>
     <dependency>
-      <!-- The oldest supported version. An application's own Spring Boot version replaces it. -->
+      <!-- An application's own Spring Boot version replaces this one. -->
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-jdbc</artifactId>
-      <version>${spring-boot-3.version}</version>
+      <version>${spring-boot-4.version}</version>
     </dependency>
     <dependency>
       <!-- For applications that have no JSON mapper of their own. -->
@@ -35,6 +35,7 @@
 
     <!-- Used only where the application has them. -->
     <dependency>
+      <!-- Only for Boot3Health. -->
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-actuator</artifactId>
       <version>${spring-boot-3.version}</version>
@@ -61,7 +62,7 @@
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-orm</artifactId>
-      <version>6.2.19</version>
+      <version>${spring.version}</version>
       <optional>true</optional>
       <exclusions>
         <exclusion>
@@ -73,19 +74,19 @@
     <dependency>
       <groupId>jakarta.persistence</groupId>
       <artifactId>jakarta.persistence-api</artifactId>
-      <version>3.1.0</version>
+      <version>3.2.0</version>
       <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
-      <version>1.15.12</version>
+      <version>${micrometer.version}</version>
       <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-tracing</artifactId>
-      <version>1.5.12</version>
+      <version>1.8.1</version>
       <optional>true</optional>
       <exclusions>
         <exclusion>
@@ -97,7 +98,7 @@
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <version>3.1.8</version>
+      <version>3.3.1</version>
       <optional>true</optional>
     </dependency>
   </dependencies>
@@ -112,7 +113,7 @@
             <path>
               <groupId>org.springframework.boot</groupId>
               <artifactId>spring-boot-configuration-processor</artifactId>
-              <version>${spring-boot-3.version}</version>
+              <version>${spring-boot-4.version}</version>
             </path>
           </annotationProcessorPaths>
         </configuration>

@@ -22,16 +22,16 @@
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>
-    <!-- The oldest supported versions. An application's own Spring Boot version replaces them. -->
+    <!-- An application's own Spring Boot version replaces these. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-test</artifactId>
-      <version>${spring-boot-3.version}</version>
+      <version>${spring-boot-4.version}</version>
     </dependency>
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-test</artifactId>
-      <version>6.2.19</version>
+      <version>${spring.version}</version>
     </dependency>
   </dependencies>
 

@@ -12,22 +12,8 @@
   <artifactId>test-summary</artifactId>
   <name>Inorder: summary of the tests</name>
 
-  <properties>
-    <!-- It runs inside Maven, whose own Java may be this old. -->
-    <maven.compiler.release>8</maven.compiler.release>
-  </properties>
-
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <!-- JSpecify's annotations also apply to modules, of which Java 8 warns. -->
-          <failOnWarning>false</failOnWarning>
-          <showWarnings>false</showWarnings>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>

@@ -16,7 +16,7 @@
   <properties>
     <!-- The peer runs with the versions that it chose. -->
     <enforcer.skip>true</enforcer.skip>
-    <debezium.version>3.7.1.Final</debezium.version>
+    <debezium.version>3.8.0.Final</debezium.version>
     <namastack.version>1.6.0</namastack.version>
     <!-- Ordered topics need 5.5.444 or newer, which `make peers` asks for. Not every Maven mirror
          has one; with this version the adapter compiles, but is not measured. -->

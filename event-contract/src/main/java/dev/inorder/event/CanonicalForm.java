@@ -49,7 +49,7 @@ final class CanonicalForm {
 
   private void write(Payload payload) {
     char separator = '{';
-    for (var member : payload.asMap().entrySet()) {
+    for (var member : payload.members().entrySet()) {
       out.append(separator);
       quote(out, member.getKey());
       out.append(':');
@@ -60,14 +60,11 @@ final class CanonicalForm {
   }
 
   private void write(Scalar scalar) {
-    if (scalar instanceof Scalar.Text text) {
-      quote(out, text.value());
-    } else if (scalar instanceof Scalar.Whole whole) {
-      out.append(whole.value());
-    } else if (scalar instanceof Scalar.Flag flag) {
-      out.append(flag.value());
-    } else {
-      out.append("null");
+    switch (scalar) {
+      case Scalar.Text text -> quote(out, text.value());
+      case Scalar.Whole whole -> out.append(whole.value());
+      case Scalar.Flag flag -> out.append(flag.value());
+      case Scalar.Nothing _ -> out.append("null");
     }
   }
 

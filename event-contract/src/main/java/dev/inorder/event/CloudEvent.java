@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -91,12 +94,13 @@ public final class CloudEvent {
    */
   public static EventReader.Reading readBinary(
       Function<String, Optional<String>> header, byte[] body) {
-    var members = new ParsedMembers();
+    Map<String, Json> members = new LinkedHashMap<>();
     for (var name : HEADERS) {
       header.apply("ce-" + name).ifPresent(value -> members.put(name, attribute(value)));
     }
     header.apply("Content-Type").ifPresent(type -> members.put(CONTENT_TYPE, new Json.Text(type)));
-    var fields = Fields.ofAnswer(new Json.Members(members, Set.of(), members.size()));
+    var fields =
+        Fields.ofAnswer(new Json.Members(members, Set.of(), members.size(), new HashMap<>()));
     if (body.length > 0) {
       setData(fields, body);
     }
@@ -126,15 +130,13 @@ public final class CloudEvent {
   }
 
   private static void setData(Fields fields, byte[] json) {
-    var reading = StrictJson.read(json);
-    if (reading instanceof StrictJson.Reading.NotJson invalid) {
-      fields.fault(invalid.fault().within("/" + DATA));
-      return;
+    switch (StrictJson.read(json)) {
+      case StrictJson.Reading.NotJson(var fault) -> fields.fault(fault.within("/" + DATA));
+      case StrictJson.Reading.Read(var value) -> {
+        fields.members().put(DATA, value);
+        fields.payloads().put(DATA, StrictJson.withoutBom(new String(json, UTF_8)));
+      }
     }
-    var text = StrictJson.withoutBom(new String(json, UTF_8));
-    var members = (ParsedMembers) fields.members();
-    members.put(DATA, ((StrictJson.Reading.Read) reading).value());
-    members.setSource(DATA, new ParsedMembers.Source(text, 0, text.length(), 0));
   }
 
   /** SDKs send an integer attribute as a number or as a string. */

@@ -79,7 +79,7 @@ final class DataReader {
     while (parser.nextToken() != JsonToken.END_OBJECT) {
       var name = parser.currentName();
       if (!members.isEmpty()) {
-        isSorted &= members.get(members.size() - 1).name.compareTo(name) < 0;
+        isSorted &= members.getLast().name.compareTo(name) < 0;
         out.append(',');
       }
       int from = out.length();
@@ -96,7 +96,7 @@ final class DataReader {
   }
 
   private void sort(List<Member> members) {
-    int start = members.get(0).from;
+    int start = members.getFirst().from;
     var written = out.substring(start);
     out.setLength(start);
     members.sort(Comparator.comparing(Member::name));

@@ -1,5 +1,6 @@
 package dev.inorder.event;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,10 +34,12 @@ public record DeliveredEvent(EventReader.Reading reading, Optional<Signature> vo
     var marker = Fields.of(object.members().get(MEMBER), Set.of("actor", "reason"));
     var by = Signature.read(marker);
     var faults = marker.faults().stream().map(fault -> fault.within("/" + MEMBER)).toList();
-    var event = ParsedMembers.without(object.members(), MEMBER);
+    var event = new LinkedHashMap<>(object.members());
+    event.remove(MEMBER);
     return new DeliveredEvent(
         faults.isEmpty()
-            ? EventReader.read(new Json.Members(event, object.repeated(), object.size() - 1))
+            ? EventReader.read(
+                new Json.Members(event, object.repeated(), object.size() - 1, object.payloads()))
             : new EventReader.Reading.NotAnEvent(faults),
         by);
   }

@@ -60,10 +60,9 @@ public final class EventFields {
 
   /** The payload. A nested one must come from {@link StrictJson#read}, which keeps its text. */
   public Optional<Data> data(String name) {
-    Optional<String> source =
-        isTyped && fields.members() instanceof ParsedMembers parsed
-            ? parsed.source(name)
-            : Optional.empty();
+    var source =
+        Optional.ofNullable(isTyped ? fields.payloads().get(name) : null)
+            .map(CharSequence::toString);
     try {
       return source.map(DataReader::read).or(() -> fields.payload(name).map(Data::of));
     } catch (DataReader.Invalid e) {

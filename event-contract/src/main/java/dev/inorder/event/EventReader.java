@@ -70,10 +70,10 @@ public final class EventReader {
 
   /** The event of a canonical form that this system wrote itself. */
   public static Event readStored(String body) {
-    var reading = read(body.getBytes(UTF_8));
-    if (reading instanceof Reading.NotAnEvent invalid) {
-      throw new IllegalStateException("a stored body is not a valid event: " + invalid.faults());
-    }
-    return ((Reading.Read) reading).event();
+    return switch (read(body.getBytes(UTF_8))) {
+      case Reading.Read(var event) -> event;
+      case Reading.NotAnEvent(var faults) ->
+          throw new IllegalStateException("a stored body is not a valid event: " + faults);
+    };
   }
 }

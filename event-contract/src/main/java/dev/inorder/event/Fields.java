@@ -19,21 +19,23 @@ public final class Fields {
   private static final String TOO_MUCH = "is too large or too deeply nested";
 
   private final Map<String, Json> members;
+  private final Map<String, CharSequence> payloads;
   private final List<Fault> faults = new ArrayList<>();
 
-  private Fields(Map<String, Json> members) {
-    this.members = members;
+  private Fields(Json.Members object) {
+    this.members = object.members();
+    this.payloads = object.payloads();
   }
 
   /** The fields of {@code value}, of which {@code known} are all that there may be. */
   public static Fields of(Json value, Set<String> known) {
     if (!(value instanceof Json.Members object)) {
-      var none = new Fields(Map.of());
+      var none = new Fields(Json.Members.NONE);
       var rule = value instanceof Json.PassedOver ? TOO_MUCH : "must be a JSON object";
       none.faults.add(new Fault("", JsonType.OBJECT.fault(rule, value)));
       return none;
     }
-    var fields = new Fields(object.members());
+    var fields = new Fields(object);
     for (var name : object.members().keySet()) {
       if (!known.contains(name)) {
         fields.fault(name, "is not a field of this object");
@@ -51,9 +53,12 @@ public final class Fields {
    * be newer.
    */
   public static Fields ofAnswer(Json value) {
-    return value instanceof Json.Members object
-        ? new Fields(object.members())
-        : of(value, Set.of());
+    return value instanceof Json.Members object ? new Fields(object) : of(value, Set.of());
+  }
+
+  /** See {@link Json.Members#payloads}. */
+  Map<String, CharSequence> payloads() {
+    return payloads;
   }
 
   /** Everything found wrong so far; empty where all is well. */
@@ -218,16 +223,13 @@ public final class Fields {
   }
 
   private static @Nullable Scalar asScalar(Json value) {
-    if (value instanceof Json.Text text) {
-      return new Scalar.Text(text.value());
-    }
-    if (value instanceof Json.Flag flag) {
-      return new Scalar.Flag(flag.value());
-    }
-    if (value instanceof Json.Numeral number) {
-      return integer(number.spelling()).map(Scalar.Whole::new).orElse(null);
-    }
-    return value instanceof Json.Nothing ? new Scalar.Nothing() : null;
+    return switch (value) {
+      case Json.Text text -> new Scalar.Text(text.value());
+      case Json.Flag flag -> new Scalar.Flag(flag.value());
+      case Json.Numeral number -> integer(number.spelling()).map(Scalar.Whole::new).orElse(null);
+      case Json.Nothing _ -> new Scalar.Nothing();
+      case Json.Elements _, Json.Members _, Json.PassedOver _ -> null;
+    };
   }
 
   private static String scalarRule(Json value) {

@@ -139,7 +139,7 @@ public final class FlowShape {
     if (payload.get(member).orElse(null) instanceof Scalar.Whole amount
         && 1 <= amount.value()
         && amount.value() <= LARGEST_AMOUNT
-        && payload.asMap().size() == 1) {
+        && payload.members().size() == 1) {
       return new Meaning.Amount(amount.value());
     }
     var detail =

@@ -40,6 +40,13 @@ public sealed interface Json {
    * @param members the first {@value StrictJson#KEPT_MEMBERS} members, each name once
    * @param repeated the names that came more than once
    * @param size how many members there were
+   * @param payloads the text of the members {@code payload} and {@code data}, if they are objects,
+   *     because a typed payload does not fit a bounded tree
    */
-  record Members(Map<String, Json> members, Set<String> repeated, int size) implements Json {}
+  record Members(
+      Map<String, Json> members, Set<String> repeated, int size, Map<String, CharSequence> payloads)
+      implements Json {
+    /** An object without members. */
+    public static final Members NONE = new Members(Map.of(), Set.of(), 0, Map.of());
+  }
 }

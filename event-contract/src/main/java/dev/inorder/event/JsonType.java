@@ -50,27 +50,24 @@ public enum JsonType {
   }
 
   static JsonType of(Scalar value) {
-    if (value instanceof Scalar.Text) {
-      return STRING;
-    } else if (value instanceof Scalar.Whole) {
-      return NUMBER;
-    }
-    return value instanceof Scalar.Flag ? BOOLEAN : NULL;
+    return switch (value) {
+      case Scalar.Text _ -> STRING;
+      case Scalar.Whole _ -> NUMBER;
+      case Scalar.Flag _ -> BOOLEAN;
+      case Scalar.Nothing _ -> NULL;
+    };
   }
 
   /** Empty for a value that was passed over. */
   private static Optional<JsonType> of(Json value) {
-    if (value instanceof Json.Text) {
-      return Optional.of(STRING);
-    } else if (value instanceof Json.Numeral) {
-      return Optional.of(NUMBER);
-    } else if (value instanceof Json.Flag) {
-      return Optional.of(BOOLEAN);
-    } else if (value instanceof Json.Elements) {
-      return Optional.of(ARRAY);
-    } else if (value instanceof Json.Members) {
-      return Optional.of(OBJECT);
-    }
-    return value instanceof Json.Nothing ? Optional.of(NULL) : Optional.empty();
+    return switch (value) {
+      case Json.Text _ -> Optional.of(STRING);
+      case Json.Numeral _ -> Optional.of(NUMBER);
+      case Json.Flag _ -> Optional.of(BOOLEAN);
+      case Json.Elements _ -> Optional.of(ARRAY);
+      case Json.Members _ -> Optional.of(OBJECT);
+      case Json.Nothing _ -> Optional.of(NULL);
+      case Json.PassedOver _ -> Optional.empty();
+    };
   }
 }

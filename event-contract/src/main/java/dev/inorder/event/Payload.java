@@ -9,9 +9,6 @@ import java.util.TreeMap;
 /**
  * What a step says of itself: at most {@value Limits#PAYLOAD_MEMBERS} named scalars, in the order
  * of their names by UTF-16 code unit.
- *
- * <p>Unlike the rest of this module, this class needs Java 21, because its released API uses {@link
- * SequencedMap}. Typed events never create one.
  */
 public record Payload(SequencedMap<String, Scalar> members) {
   /**
@@ -40,11 +37,6 @@ public record Payload(SequencedMap<String, Scalar> members) {
 
   public Optional<Scalar> get(String name) {
     return Optional.ofNullable(members.get(name));
-  }
-
-  /** The members, for the code that is limited to the API of Java 17. */
-  Map<String, Scalar> asMap() {
-    return members;
   }
 
   private static void require(boolean holds, String detail) {

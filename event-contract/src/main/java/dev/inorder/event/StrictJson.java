@@ -11,10 +11,14 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.CharBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -89,10 +93,10 @@ public final class StrictJson {
 
   /** Reads a whole text, and converts either its value or its fault. */
   static <T> T read(byte[] utf8, Function<Json, T> onValue, Function<Fault, T> onFault) {
-    var reading = read(utf8);
-    return reading instanceof Reading.NotJson invalid
-        ? onFault.apply(invalid.fault())
-        : onValue.apply(((Reading.Read) reading).value());
+    return switch (read(utf8)) {
+      case Reading.Read(var value) -> onValue.apply(value);
+      case Reading.NotJson(var fault) -> onFault.apply(fault);
+    };
   }
 
   static String withoutBom(String text) {
@@ -140,10 +144,12 @@ public final class StrictJson {
   }
 
   private Json object(int depth) throws IOException {
-    var members = new ParsedMembers();
+    Map<String, Json> members = new LinkedHashMap<>();
+    Map<String, CharSequence> payloads = new HashMap<>();
     Set<String> repeated = new LinkedHashSet<>();
     var before = left;
     int size = 0;
+    int inPayloads = 0;
     boolean whole = true;
     while (parser.nextToken() != JsonToken.END_OBJECT) {
       var name = parser.currentName();
@@ -151,39 +157,39 @@ public final class StrictJson {
       size++;
       if (members.containsKey(name)) {
         repeated.add(name);
+      }
+      if (repeated.contains(name) || members.size() == KEPT_MEMBERS) {
         parser.skipChildren();
-      } else if (members.size() == KEPT_MEMBERS) {
-        parser.skipChildren();
-      } else if (takeOne() || (dropPayloadTree(members) && takeOne())) {
-        boolean isPayload = parser.isExpectedStartObjectToken() && ParsedMembers.isPayload(name);
-        members.put(name, isPayload ? payload(members, name, depth + 1) : value(depth + 1));
-      } else {
+        continue;
+      }
+      if (!isLeft() && inPayloads > 0) {
+        // The fields that follow a payload need the allowance more, since its text is kept too.
+        payloads.keySet().forEach(payload -> members.put(payload, new Json.PassedOver()));
+        left = new Allowance(left.ofText() + inPayloads, left.ofElement() + inPayloads);
+        inPayloads = 0;
+      }
+      if (!takeOne()) {
         parser.skipChildren();
         whole = false;
+      } else if (isPayload(name)) {
+        int from = offset();
+        int allowance = left.ofElement();
+        members.put(name, EventFields.isTyped(members.get("kind")) ? passOver() : value(depth + 1));
+        payloads.put(name, CharBuffer.wrap(text, from, offset() + 1));
+        inPayloads += allowance - left.ofElement();
+      } else {
+        members.put(name, value(depth + 1));
       }
     }
-    return whole ? new Json.Members(members, repeated, size) : giveBack(before);
+    return whole ? new Json.Members(members, repeated, size, payloads) : giveBack(before);
   }
 
-  /** Records where a payload is in the text, because a typed one does not fit a bounded tree. */
-  private Json payload(ParsedMembers envelope, String name, int depth) throws IOException {
-    int from = offset();
-    int before = left.ofElement();
-    var tree = EventFields.isTyped(envelope.get("kind")) ? passOver() : value(depth);
-    envelope.setSource(
-        name, new ParsedMembers.Source(text, from, offset() + 1, before - left.ofElement()));
-    return tree;
+  private boolean isPayload(String name) {
+    return parser.isExpectedStartObjectToken() && (name.equals("payload") || name.equals("data"));
   }
 
   private int offset() {
     return Math.toIntExact(parser.currentTokenLocation().getCharOffset());
-  }
-
-  /** Frees the allowance that a payload's tree used for the fields that follow it. */
-  private boolean dropPayloadTree(ParsedMembers envelope) {
-    int freed = envelope.dropPayloadTrees();
-    left = new Allowance(left.ofText() + freed, left.ofElement() + freed);
-    return freed > 0;
   }
 
   private Json array(int depth) throws IOException {
@@ -208,9 +214,13 @@ public final class StrictJson {
     return whole ? new Json.Elements(elements, size) : giveBack(before);
   }
 
+  private boolean isLeft() {
+    return left.ofText() > 0 && left.ofElement() > 0;
+  }
+
   /** Takes one value off the allowance, if it is not used up. */
   private boolean takeOne() {
-    boolean isLeft = left.ofText() > 0 && left.ofElement() > 0;
+    boolean isLeft = isLeft();
     left = isLeft ? new Allowance(left.ofText() - 1, left.ofElement() - 1) : left;
     return isLeft;
   }
@@ -239,6 +249,11 @@ public final class StrictJson {
   private static String cause(String message) {
     if (message.startsWith("Unexpected character ('/'") && message.contains("comment")) {
       return ": comments are not allowed";
+    }
+    // The parser lets one pass in a string, but not in a name.
+    if (message.startsWith("Broken surrogate pair")
+        || message.startsWith("Unexpected low surrogate")) {
+      return ": a name must not contain a lone surrogate";
     }
     boolean isAfterComma =
         (message.startsWith("Unexpected character (']'") && message.contains("value"))

@@ -2,6 +2,7 @@ package dev.inorder.event;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import dev.inorder.event.Document.Answer;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every document of the corpus, with the answer that is written beside it. */
 class DocumentsTest {
@@ -62,6 +64,15 @@ class DocumentsTest {
   void syntaxErrorReportsItsLineAndColumn() {
     assertThat(faults("{\n  \"seq\": 1;\n}".getBytes(UTF_8)))
         .containsExactly(new Fault("", "is not valid JSON at line 2, column 11"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\\ud800", "\\udfff", "\\ud800a", "\\ud800\\n", "\\ud800\\ud800"})
+  void loneSurrogateInANameIsNamedAsTheCause(String name) {
+    assertThat(faults(("{\"" + name + "\":1}").getBytes(UTF_8)))
+        .extracting(Fault::detail)
+        .singleElement(STRING)
+        .endsWith(": a name must not contain a lone surrogate");
   }
 
   @Test

@@ -229,7 +229,7 @@ class StrictJsonTest {
   /** How many values were kept, this one and all inside it. */
   private static long values(Json json) {
     return switch (json) {
-      case Json.Members(var members, var repeated, var size) ->
+      case Json.Members(var members, var repeated, var size, _) ->
           1 + members.values().stream().mapToLong(StrictJsonTest::values).sum();
       case Json.Elements(var elements, var size) ->
           1 + elements.stream().mapToLong(StrictJsonTest::values).sum();

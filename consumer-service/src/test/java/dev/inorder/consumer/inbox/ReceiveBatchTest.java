@@ -118,8 +118,6 @@ class ReceiveBatchTest {
         "{\"event_id\":\"A9\",\"flow_id\":\"A\",\"seq\":9,\"seq\":9,\"kind\":\"k\",\"schema\":1,\"payload\":{}}",
         "{\"event_id\":\"A9\",\"flow_id\":\"A\",\"seq\":9,\"kind\":\"k\",\"schema\":1,\"payload\":{\"a\":1,\"a\":1}}",
         "{\"event_id\":\"A9\",\"flow_id\":\"A\",\"seq\":9,\"kind\":\"k\",\"schema\":1,\"payload\":{\"a\":\"\\ud800\"}}",
-        "{\"event_id\":\"A9\",\"flow_id\":\"A\",\"seq\":9,\"kind\":\"k\",\"schema\":1,\"payload\":{\"\\udfff\":1}}",
-        "{\"\\ud800\":1}",
         "\"\\ud800\"",
         "{\"event_id\":\"A9\",\"flow_id\":\"A\",\"seq\":9007199254740993,\"kind\":\"k\",\"schema\":1,\"payload\":{}}",
         "{\"event_id\":\"A9\",\"flow_id\":\"A\",\"seq\":1.0,\"kind\":\"k\",\"schema\":1,\"payload\":{}}",
@@ -176,6 +174,7 @@ class ReceiveBatchTest {
         "null|''",
         "{\"events\":[1]|''",
         "{\"events\":[1,]}|''",
+        "{\"events\":[{\"\\ud800\":1}]}|''",
         "{\"events\":[1]} 1|''"
       })
   void whatIsNoBatchIsRefusedWhole(String body, String pointer) {

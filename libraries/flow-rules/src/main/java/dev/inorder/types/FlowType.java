@@ -251,13 +251,12 @@ public final class FlowType {
   }
 
   private Validation amount(int version, Data payload) {
-    var meaning = shape.read(version, payload.flat().orElseThrow());
-    if (meaning instanceof FlowShape.Meaning.NotTheSchemas invalid) {
-      return new Validation.Invalid(List.of(invalid.fault()));
-    }
-    return meaning instanceof FlowShape.Meaning.Amount amount
-        ? new Validation.Valid(amount.value())
-        : new Validation.UnknownVersion(shape.schemas());
+    return switch (shape.read(version, payload.flat().orElseThrow())) {
+      case FlowShape.Meaning.Amount amount -> new Validation.Valid(amount.value());
+      case FlowShape.Meaning.NotTheSchemas invalid ->
+          new Validation.Invalid(List.of(invalid.fault()));
+      case FlowShape.Meaning.UnknownSchema _ -> new Validation.UnknownVersion(shape.schemas());
+    };
   }
 
   /**

@@ -133,8 +133,8 @@ final class Batch {
    * many forms, and strikes whichever event is running when earlier ones have used up the time.
    */
   Optional<ReceivedEvent> culprit(Throwable error) {
-    if (events.size() == 1 || events.get(0).equals(running)) {
-      return Optional.of(events.get(0));
+    if (events.size() == 1 || events.getFirst().equals(running)) {
+      return Optional.of(events.getFirst());
     }
     return SqlErrors.followsEarlierError(error) || age().compareTo(MAY_TIME_OUT) > 0
         ? Optional.empty()

@@ -51,7 +51,7 @@ record HttpFlows(Transport transport) {
       throws IOException, InterruptedException {
     var path = "/outbox?flow_id=%s&after_seq=".formatted(encode(checked(flowId).value()));
     List<RecordedEvent> events = new ArrayList<>();
-    for (long after = afterSeq; ; after = events.get(events.size() - 1).seq()) {
+    for (long after = afterSeq; ; after = events.getLast().seq()) {
       var response = get(path + after);
       var page = response.json();
       var payloads = WireJson.cutAll(response.text, "/items/\\d+/event/payload").iterator();

@@ -103,10 +103,8 @@ public final class Notifications implements AutoCloseable {
   }
 
   private void spawn(String verb, Step step) {
-    var thread = new Thread(() -> repeat(verb, step), "inorder-" + verb);
-    thread.setDaemon(true);
-    threads.add(thread);
-    thread.start();
+    threads.add(
+        Thread.ofPlatform().name("inorder-" + verb).daemon().start(() -> repeat(verb, step)));
   }
 
   private void repeat(String verb, Step step) {

@@ -199,7 +199,7 @@ public final class Worker implements AutoCloseable {
      * States that the handler needs no kinds but those of {@link #subscribe}. The worker renews
      * them every minute, and the subscription loses a kind that only such workers have declared,
      * once none of them has renewed it for 5 minutes. Waiting events of that kind that fail are
-     * then recorded as missed. It has no effect on a consumer of an earlier release.
+     * then recorded as missed.
      */
     public Builder removeUnusedKinds() {
       removesUnusedKinds = true;
@@ -290,9 +290,10 @@ public final class Worker implements AutoCloseable {
     public Worker start() {
       var worker = new Worker(this);
       worker.threads.keySet().forEach(Thread::start);
-      var watching = new Thread(worker.watchdog, "inorder-" + subscription + "-watchdog");
-      watching.setDaemon(true);
-      watching.start();
+      Thread.ofPlatform()
+          .name("inorder-" + subscription + "-watchdog")
+          .daemon()
+          .start(worker.watchdog);
       return worker;
     }
   }

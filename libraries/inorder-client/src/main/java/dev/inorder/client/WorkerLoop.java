@@ -211,7 +211,7 @@ final class WorkerLoop implements Runnable {
     void committed(int events, Duration handling) {
       long fitting = TARGET * events / Math.max(1, handling.toNanos());
       int proven = Math.min(limit, Math.max(size, 2 * events));
-      size = (int) Math.max(1, Math.min(proven, fitting));
+      size = Math.clamp(fitting, 1, proven);
     }
 
     /** After a pause or a rollback, the past says little about the next events. */

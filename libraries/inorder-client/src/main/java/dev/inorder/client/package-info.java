@@ -1,5 +1,5 @@
 /**
- * Inorder for Java 17 and newer.
+ * Inorder for Java 25 and newer.
  *
  * <p>On PostgreSQL, {@link dev.inorder.client.Outbox} appends events in your transaction, and
  * {@link dev.inorder.client.Worker} handles them in one. On any database, {@link

@@ -42,6 +42,7 @@ final class BundleLoader extends URLClassLoader {
     this.origin = new CodeSource(folder, new CodeSigner[0]);
   }
 
+  @SuppressWarnings("deprecation") // A URI cannot resolve a path against a jar: URL.
   private static BundleLoader open() {
     // DriverManager looks for drivers only once, and must do that in the application's class
     // loader.

@@ -9,21 +9,9 @@ import java.lang.reflect.InvocationTargetException;
  * the application, so that their versions of Jetty, Jackson and Logback never meet.
  */
 public final class IsolatedNode {
-  private static final int JAVA_VERSION = 25;
-
   private static boolean isLoaded;
 
   private IsolatedNode() {}
-
-  /** Throws if this Java is too old for the node. */
-  public static void requireRuntime() {
-    int version = Runtime.version().feature();
-    if (version < JAVA_VERSION) {
-      throw new IllegalStateException(
-          "The embedded Inorder node needs Java %d, but this is Java %d. Use a newer runtime, or set inorder.embedded.enabled=false and run `inorder node` beside the application"
-              .formatted(JAVA_VERSION, version));
-    }
-  }
 
   /**
    * Reads a node's settings.

@@ -61,9 +61,7 @@ final class SubscriptionDeclarations implements Declarations, SmartLifecycle {
       return;
     }
     var task = new FutureTask<>(this::declare, true);
-    var thread = new Thread(task, "inorder-declare");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().name("inorder-declare").daemon().start(task);
     try {
       task.get(WAIT_SECONDS, SECONDS);
     } catch (ExecutionException | TimeoutException e) {

@@ -188,7 +188,7 @@ public final class InorderTester {
       if (outbox.log().visible().size() > limit) {
         throw new IllegalStateException(
             "The handlers have appended more than %d events, and do not stop; the next is %s"
-                .formatted(FOLLOW_UP_LIMIT, tasks.get(0).event().event().kind()));
+                .formatted(FOLLOW_UP_LIMIT, tasks.getFirst().event().event().kind()));
       }
       for (var task : tasks) {
         if (!stalled.contains(queueOf(task)) && !handle(task, errors)) {
@@ -261,8 +261,8 @@ public final class InorderTester {
   @SuppressWarnings("unchecked")
   private static <E extends Throwable> void throwFirst(List<Throwable> errors) throws E {
     if (!errors.isEmpty()) {
-      errors.stream().distinct().skip(1).forEach(errors.get(0)::addSuppressed);
-      throw (E) errors.get(0);
+      errors.stream().distinct().skip(1).forEach(errors.getFirst()::addSuppressed);
+      throw (E) errors.getFirst();
     }
   }
 

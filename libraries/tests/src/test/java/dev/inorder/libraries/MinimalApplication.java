@@ -21,7 +21,10 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Uses every part of the libraries once, and prints the results. {@link Java17IT} runs it. */
+/**
+ * Uses every part of the libraries once, and prints the results. {@link OptionalDependenciesIT}
+ * runs it.
+ */
 @EnableAutoConfiguration
 class MinimalApplication {
   private final CompletableFuture<Due> handled = new CompletableFuture<>();
@@ -35,7 +38,6 @@ class MinimalApplication {
 
   /** The arguments are the database, the producer and its token. */
   public static void main(String[] arguments) throws Exception {
-    System.out.println("Java " + Runtime.version().feature());
     try (var context =
         SpringApplication.run(
             MinimalApplication.class,

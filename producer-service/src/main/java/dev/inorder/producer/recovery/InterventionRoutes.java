@@ -16,13 +16,12 @@ import dev.inorder.producer.api.ProducerJson;
 import dev.inorder.producer.model.OperatorAction;
 import dev.inorder.types.FlowType;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** Acknowledge, repair and bulk retry. */
 public record InterventionRoutes(OutboxInterventionStore outbox) {
-  private static final Json NO_FILTER = new Json.Members(Map.of(), Set.of(), 0);
+  private static final Json NO_FILTER = Json.Members.NONE;
 
   public List<Route> routes() {
     return List.of(

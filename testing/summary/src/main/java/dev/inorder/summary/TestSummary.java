@@ -1,7 +1,6 @@
 package dev.inorder.summary;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.toList;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -9,9 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.Paths;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -32,7 +29,7 @@ public final class TestSummary {
 
   /** These prove the main job or check the architecture, and so may take longer. */
   private static final List<String> ESSENTIAL =
-      Arrays.asList("CrashIT", "TwoNodesIT", "EmbeddedNodeIT", "StructureTest");
+      List.of("CrashIT", "TwoNodesIT", "EmbeddedNodeIT", "StructureTest");
 
   private TestSummary() {}
 
@@ -41,7 +38,7 @@ public final class TestSummary {
     Runnable print =
         () -> {
           boolean isFastRun = arguments[2].contains("proof");
-          List<Path> files = filesSince(Paths.get(arguments[0]), Long.parseLong(arguments[1]));
+          List<Path> files = filesSince(Path.of(arguments[0]), Long.parseLong(arguments[1]));
           print(isFastRun ? describeFastRun(files) : describe(files));
         };
     // The plugin destroys this thread's own group.
@@ -63,7 +60,7 @@ public final class TestSummary {
             .map(TestSummary::read)
             .distinct()
             .sorted()
-            .collect(toList());
+            .toList();
     // JUnit counts a disabled method once, and not at all the cases that a test itself omits.
     lines.add(
         String.format(
@@ -99,7 +96,7 @@ public final class TestSummary {
     return files.stream()
         .filter(file -> file.toString().matches(".*-reports.TEST-.*\\.xml"))
         .map(file -> find("(<testsuite [^>]*>)", read(file)))
-        .collect(toList());
+        .toList();
   }
 
   private static double sum(List<String> suites, String attribute) {
@@ -125,7 +122,7 @@ public final class TestSummary {
             6,
             (file, about) ->
                 about.isRegularFile() && about.lastModifiedTime().toMillis() >= millis)) {
-      return files.collect(toList());
+      return files.toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

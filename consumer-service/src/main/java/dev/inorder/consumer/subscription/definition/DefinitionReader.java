@@ -275,7 +275,7 @@ public final class DefinitionReader {
     var rule =
         "must be an object that maps at most %d header names to their values".formatted(limit);
     destination.fault("headers", JsonType.OBJECT.fault(rule, member));
-    return new Json.Members(Map.of(), Set.of(), 0);
+    return Json.Members.NONE;
   }
 
   /** Reads {@code webhook.headers}. Its faults never repeat a value. */

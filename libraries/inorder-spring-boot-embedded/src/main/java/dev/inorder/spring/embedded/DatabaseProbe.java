@@ -50,9 +50,7 @@ final class DatabaseProbe {
     }
     attemptNanos = System.nanoTime();
     attemptOfNode = ofNode;
-    attempt = new Thread(() -> run(ofNode), "inorder-database-probe");
-    attempt.setDaemon(true);
-    attempt.start();
+    attempt = Thread.ofPlatform().name("inorder-database-probe").daemon().start(() -> run(ofNode));
     try {
       attempt.join(FoundDatabase.TIMEOUT.toMillis());
       if (attempt.isAlive()) {

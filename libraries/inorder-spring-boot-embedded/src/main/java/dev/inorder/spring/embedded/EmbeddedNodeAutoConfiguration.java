@@ -1,6 +1,5 @@
 package dev.inorder.spring.embedded;
 
-import dev.inorder.bundle.IsolatedNode;
 import dev.inorder.nodeapi.PreparedNode.CannotStart;
 import dev.inorder.spring.InorderAutoConfiguration;
 import dev.inorder.spring.internal.ApplicationDatabase;
@@ -33,7 +32,6 @@ import org.springframework.core.env.Environment;
 @ConditionalOnProperty(name = "inorder.embedded.enabled", matchIfMissing = true)
 public final class EmbeddedNodeAutoConfiguration {
   EmbeddedNodeAutoConfiguration(Environment environment) {
-    IsolatedNode.requireRuntime();
     UnknownProperties.warn(environment, EmbeddedProperties.PREFIX, EmbeddedProperties.class);
   }
 

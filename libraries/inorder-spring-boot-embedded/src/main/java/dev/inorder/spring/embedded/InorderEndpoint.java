@@ -62,6 +62,7 @@ final class InorderEndpoint {
    * action have both spellings, and a replay covers only the missed events by default.
    */
   @WriteOperation
+  @SuppressWarnings("deprecation") // Spring Boot 3.5 does not know JSpecify's annotation.
   WebEndpointResponse<Object> act(
       @Selector String subscription,
       @Selector String action,

@@ -25,15 +25,15 @@ record NodeWarmUp() implements BeanFactoryPostProcessor {
   @Override
   public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
     if (Runtime.getRuntime().availableProcessors() > 1 && !HAS_RUN.getAndSet(true)) {
-      var thread = new Thread(() -> run(beans.getBeanClassLoader()), "inorder-warm-up");
-      thread.setDaemon(true);
-      thread.start();
+      Thread.ofPlatform()
+          .name("inorder-warm-up")
+          .daemon()
+          .start(() -> run(beans.getBeanClassLoader()));
     }
   }
 
   private static void run(@Nullable ClassLoader loader) {
     try {
-      IsolatedNode.requireRuntime();
       var flows =
           FlowResources.find(
               new PathMatchingResourcePatternResolver(loader), FlowResources.DEFAULT_LOCATION);

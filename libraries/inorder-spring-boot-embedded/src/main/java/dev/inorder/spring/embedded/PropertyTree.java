@@ -85,7 +85,7 @@ final class PropertyTree {
       var keys = keys(name);
       var property = source.getConfigurationProperty(name);
       if (property == null
-          || OF_LIBRARIES.contains(keys.get(0))
+          || OF_LIBRARIES.contains(keys.getFirst())
           || (isOfProcess && !String.join(".", keys).matches(OF_NODE))) {
         continue;
       }
@@ -108,8 +108,7 @@ final class PropertyTree {
     List<String> keys = new ArrayList<>();
     for (int i = 1; i < name.getNumberOfElements(); i++) {
       var key = name.getElement(i, ORIGINAL);
-      var joined =
-          keys.isEmpty() ? Optional.<String>empty() : compound(keys.get(keys.size() - 1) + key);
+      var joined = keys.isEmpty() ? Optional.<String>empty() : compound(keys.getLast() + key);
       joined.ifPresentOrElse(
           both -> keys.set(keys.size() - 1, both), () -> keys.add(compound(key).orElse(key)));
     }

@@ -73,9 +73,7 @@ final class SameDatabaseCheck implements AutoCloseable {
   SameDatabaseCheck(DataSource application, StartedNode node) {
     this.databases = new ApplicationDatabases(application);
     this.node = node;
-    var thread = new Thread(this::watch, "inorder-same-database");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().name("inorder-same-database").daemon().start(this::watch);
   }
 
   /** Returns the last result and requests the next, so that health never waits for a busy pool. */

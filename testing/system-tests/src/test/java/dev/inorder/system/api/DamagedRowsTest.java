@@ -50,6 +50,20 @@ class DamagedRowsTest extends InProcessStack {
   }
 
   @Test
+  void outboxBodyThatMakesItsBatchUnreadableIsQuarantinedAlone() throws Exception {
+    register(consumer, DOOR);
+    advance("A", "A1", "door.opened", "");
+    advance("B", "B1", "door.opened", "");
+    update(
+        jdbcUrl("PRODUCER_DB"),
+        "UPDATE outbox SET body = replace(body, '{}', '{\"\\ud800\":1}') WHERE event_id = 'A1'");
+    startRelay();
+
+    awaitJson(producer, "/flows/B", "'applied':1");
+    awaitJson(producer, "/outbox", "'damaged':true", "quarantined", "invalid_event");
+  }
+
+  @Test
   void lostOutboxBodyIsAcknowledgedAfterStandIn() throws Exception {
     register(consumer, DOOR);
     advance("A", "A1", "door.opened", "");
