@@ -28,7 +28,7 @@ final class WarmUp {
   /** Has something of every answer that is asked for. */
   private static final String ANSWER =
       """
-      {"seq":1,"items":[{"event":{"seq":1}}],"next_cursor":null,"as_of":"2026-12-18T01:02:03.004Z"}\
+      {"seq":1,"relay":true,"items":[{"event":{"seq":1}}],"next_cursor":null,"as_of":"2026-12-18T01:02:03.004Z"}\
       """;
 
   private WarmUp() {}

@@ -113,8 +113,8 @@ export const cells = flow => draw(Object.entries(standing(flow)));
 /** The cell for each state of an event in a subscription, where their names differ. */
 const CELLS = { handled: 'done', failing: 'stopped', acknowledged: 'skipped' };
 
-/** A subscription's row. A consumer of release 0.4 has no `states`, so only its failure is known. */
-export function handlerRow({ name, states = [], last_error: last }, applied) {
+/** A subscription's row. */
+export function handlerRow({ name, states, last_error: last }, applied) {
   function stateOf(seq) {
     if (seq === last?.seq) return 'stopped';
     if (seq > applied) return 'yet';

@@ -11,7 +11,6 @@ export const stateOf = flow => flow.erasure ?? flow.state;
 const ERASURE_HOLDS = {
   relay: () => "the relay's consumer",
   reader: name => `reader ${name}`,
-  upgrade: () => 'a relay and a consumer that announce support for erasure',
   producer: () => "the producer's own deletion",
 };
 

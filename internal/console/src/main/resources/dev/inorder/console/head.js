@@ -14,8 +14,7 @@ const programs = () =>
 const lastSeen = new Map();
 let hostVersion = '';
 
-/** Health responses have had a version since 0.5. */
-const versionOf = health => health.version ?? '0.4 or older';
+const TOO_OLD = 'is older than release 0.5, so this page may be wrong. Stop all services, and upgrade them together.';
 
 /** Asks all three how they are, and shows it. */
 export async function showPrograms() {
@@ -34,9 +33,9 @@ export async function showPrograms() {
 
 async function state([name, path]) {
   try {
-    const health = await get(path);
+    const { version } = await get(path);
     lastSeen.set(name, now());
-    return { name, state: 'ready', version: versionOf(health) };
+    return version ? { name, state: 'ready', version } : { name, state: 'too old', trouble: `The ${name} ${TOO_OLD}` };
   } catch ({ status, body, message }) {
     // All is asked by way of the host: without it nothing is known of the others.
     if (status === 0 && name !== host()) return { name, state: 'unknown' };
@@ -52,7 +51,7 @@ async function state([name, path]) {
           name,
           state: 'not ready',
           trouble: `The ${name} is not ready: ${message}`,
-          version: body.status === 'not_ready' ? versionOf(body) : undefined,
+          version: body.version,
         };
   }
 }

@@ -2,7 +2,6 @@
 import { get, host } from './api.js';
 import { count, plural } from './words.js';
 
-const UNSUPPORTED_REUSE_MS = 60_000;
 const SILENT_SECONDS = 30;
 const LAGGING_SECONDS = 60;
 
@@ -14,21 +13,12 @@ const UNKNOWN = { items: [] };
 /** The last responses of `GET /readers` and `GET /upstreams`. They stay while a service is down. */
 export const network = { readers: UNKNOWN, upstreams: UNKNOWN };
 
-const unsupportedUntil = { readers: 0, upstreams: 0 };
-
 export const loadNetwork = () =>
   Promise.all([load('producer', 'readers'), load('consumer', 'upstreams')]);
 
+/** A failure shows in the page's header. */
 async function load(service, name) {
-  if (performance.now() < unsupportedUntil[name]) return;
-  try {
-    network[name] = await get(`api/${service}/${name}`);
-  } catch ({ status }) {
-    // An older service does not have the route. Other failures show in the page's header.
-    if (status !== 404) return;
-    network[name] = { items: [] };
-    unsupportedUntil[name] = performance.now() + UNSUPPORTED_REUSE_MS;
-  }
+  network[name] = await get(`api/${service}/${name}`).catch(() => network[name]);
 }
 
 /** The text for a missing `reader` or `upstream`, unless their list has never been loaded. */

@@ -31,7 +31,7 @@ export function sample(response) {
   return response;
 }
 
-/** A replay raises the lag without any arrival, and release 0.4 counts none. The rate is unknown then. */
+/** A replay raises the lag without any arrival. The rate is unknown then. */
 const rates = samples =>
   samples
     .slice(1)

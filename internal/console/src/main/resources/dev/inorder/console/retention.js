@@ -49,9 +49,7 @@ function described(found, source) {
   ];
 }
 
-/** A service before release 0.5 sends neither holder nor advice. */
-function holdLine(hold, amount, source) {
-  const { by, name = '', holder = `${by} ${name}`.trim(), advice = '', oldest, flow_id: flow } = hold;
+function holdLine({ holder, advice, oldest, flow_id: flow }, amount, source) {
   return el(
     'p',
     el('strong', `Held back by ${holder}: `),

@@ -31,7 +31,7 @@ export function holds(flow) {
       word: 'unhandled',
       seq: last.seq,
       since: oldest,
-      why: `${name} failed ${plural(last.attempts, 'time')} at event ${count(last.seq)}: ${last.summary ?? last.error}`,
+      why: `${name} failed ${plural(last.attempts, 'time')} at event ${count(last.seq)}: ${last.summary}`,
     })),
     ...subscriptions
       .filter(({ missed }) => missed > 0)
@@ -50,14 +50,11 @@ export function holds(flow) {
   ].filter(Boolean);
 }
 
-const remediesOf = stall => stall?.explanation?.remedies ?? [];
+const remediesOf = stall => stall?.explanation.remedies ?? [];
 
-/** The consumer's explanation. An older consumer sends only the reason. */
-const explained = stall => ({
-  why: stall.explanation?.why ?? `Event ${count(stall.seq)}: ${stall.reason}. ${stall.detail ?? ''}`,
-  advice:
-    stall.explanation?.remedies.map(({ advice }) => advice).join(' ') ??
-    'Upgrade the consumer to release 0.4 or newer to get the remedies here, or see docs/operate/stalled-flows.md.',
+const explained = ({ explanation: { why, remedies } }) => ({
+  why,
+  advice: remedies.map(({ advice }) => advice).join(' '),
 });
 
 const EXCEPTIONS = {
@@ -69,7 +66,7 @@ const EXCEPTIONS = {
 
 /** A sentence for each subscription and way in which it has passed events without handling them. */
 export const exceptions = (subscriptions = []) =>
-  subscriptions.flatMap(({ name, states = [] }) =>
+  subscriptions.flatMap(({ name, states }) =>
     Object.entries(EXCEPTIONS).flatMap(([word, text]) => {
       const ranges = states.filter(({ state }) => state === word);
       const events = ranges.reduce((sum, range) => sum + range.last_seq - range.first_seq + 1, 0);
@@ -80,7 +77,7 @@ export const exceptions = (subscriptions = []) =>
 /** What is true of a flow that nothing holds. It is called handled only if every event is. */
 export function atRest({ erasure, subscriptions = [] }) {
   if (erasure) return 'The flow is erased, and its payloads are deleted here.';
-  const isHandled = ({ states }) => states?.every(({ state }) => state === 'handled');
+  const isHandled = ({ states }) => states.every(({ state }) => state === 'handled');
   const andHandled = subscriptions.length > 0 && subscriptions.every(isHandled) ? ' and handled' : '';
   return [`All accepted events are applied${andHandled}.`, ...exceptions(subscriptions)].join(' ');
 }

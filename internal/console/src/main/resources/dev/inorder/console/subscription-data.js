@@ -9,7 +9,6 @@ const REUSE_MS = 2000;
 /** Error groups read every failing flow, so they are reused for this many times as long as that took. */
 const ERRORS_REUSE_FACTOR = 20;
 
-const UNSUPPORTED_REUSE_MS = 60_000;
 const MAX_FAILING_FLOWS = 50;
 const MAX_ACTIONS = 40;
 
@@ -49,9 +48,9 @@ export const missedFlows = (subscriptions, source) =>
     .filter(incident => incident.source === source)
     .flatMap(({ flows }) => flows);
 
-/** Nothing if no flow fails, or the consumer runs release 0.4, whose errors have no summary. */
+/** Nothing if no flow fails. */
 async function errorsOf({ name, last_error: last }) {
-  if (last?.summary === undefined) return undefined;
+  if (!last) return undefined;
   if (errors?.name !== name || performance.now() > errors.until) {
     const start = performance.now();
     const groups = await get(`api/consumer/subscriptions/${encodeURIComponent(name)}/errors`).catch(
@@ -78,17 +77,10 @@ async function operatorActions(sources, own) {
 function list() {
   if (!cached || performance.now() > cached.until) {
     const entry = { until: Infinity };
-    let reuse = REUSE_MS;
     entry.items = get('api/consumer/subscriptions')
       .then(sample)
       .then(({ items }) => (items.some(({ missed }) => missed) ? withIncidents(items) : items))
-      .catch(trouble => {
-        // An older consumer does not have the route.
-        if (trouble.status !== 404) throw trouble;
-        reuse = UNSUPPORTED_REUSE_MS;
-        return [];
-      })
-      .finally(() => (entry.until = performance.now() + reuse));
+      .finally(() => (entry.until = performance.now() + REUSE_MS));
     cached = entry;
   }
   return cached.items;

@@ -79,11 +79,10 @@ function kafka({ kafka: { topic }, changed_topics: held }) {
 
 function overviewRow({ subscription, own }) {
   const { name, failing_flows: failing, last_error: last, missed, incidents } = subscription;
-  // An older consumer has neither the count nor the replay route.
   const acts = [
     pauseOrResume,
-    last?.summary !== undefined && retryMany,
-    missed !== undefined && replay,
+    last && retryMany,
+    replay,
     subscription.to_replay > 0 && cancelReplay,
     missed > 0 && acknowledge,
   ];
@@ -180,4 +179,4 @@ function flowName({ flow_id: id, source }, own) {
 const attempts = ({ seq, attempts, at }) =>
   `event ${seq} failed ${plural(attempts, 'time')}, last at ${timeOfDay(at)} UTC`;
 
-const error = ({ summary, error }) => el('p', { class: 'error' }, summary ?? error);
+const error = ({ summary }) => el('p', { class: 'error' }, summary);

@@ -4,20 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A producer's feed, as {@code GET /readers} shows it.
- *
- * @param response empty for a producer that predates readers
- */
+/** A producer's feed, as {@code GET /readers} shows it. */
 public record ReaderList(JsonNode response) {
   public static final Query READERS = new Query("/readers");
 
   public static ReaderList of(Server producer) {
-    return new ReaderList(producer.getOrEmpty(READERS));
+    return new ReaderList(producer.get(READERS));
   }
 
   public boolean hasRelay() {
-    return response.path("relay").asBoolean(true);
+    return response.path("relay").asBoolean();
   }
 
   /** Whether the producer has readers, or no other way to deliver its events. */

@@ -82,7 +82,7 @@ public final class ReaderOption {
 
   private static JsonNode upstreams(String name, Server consumer) {
     try {
-      return consumer.getOrEmpty(Servers.UPSTREAMS);
+      return consumer.get(Servers.UPSTREAMS);
     } catch (CommandFailed e) {
       // The advice after the cause is for this service's own consumer.
       throw refused(

@@ -43,6 +43,7 @@ public final class Server {
   private final Service service;
   private final Optional<ForwardProxy> proxy;
   private final List<Client> clients;
+  private volatile boolean isVersionChecked;
 
   /** The next credentials are tried where those before lack a route's role. */
   Server(Service service, URI url, List<Settings> credentials, Duration readTimeout) {
@@ -83,33 +84,18 @@ public final class Server {
 
   /** The answer, or nothing where there is no such thing. */
   public Optional<JsonNode> find(Query query) {
-    var found = findIfSupported(query);
-    if (found.isEmpty()) {
-      requireRightService();
-    }
-    return found;
-  }
-
-  /** The same for a route that an older service lacks, without asking which service this is. */
-  public Optional<JsonNode> findIfSupported(Query query) {
     var answer = ask("GET", query, Optional.empty());
-    return answer.status() == 404 ? Optional.empty() : Optional.of(requireDone(answer).body());
-  }
-
-  /** The response, or an empty object from an older service that lacks the route. */
-  public JsonNode getOrEmpty(Query query) {
-    return findIfSupported(query).orElseGet(ExactJson.MAPPER::createObjectNode);
-  }
-
-  /** The message for a feature that this service is too old for. */
-  public String tooOldFor(String feature, String release) {
-    return "the %s at %s does not support %s; upgrade it to release %s or newer"
-        .formatted(service.word(), url(), feature, release);
+    if (answer.status() == 404) {
+      requireRightService();
+      return Optional.empty();
+    }
+    return Optional.of(requireDone(answer).body());
   }
 
   /** Ends the command if another program answers here, which does not have the same list. */
   public void requireRightService() {
-    var list = new Query(service == Service.CONSUMER ? "/inbox" : "/outbox").with("limit", 1);
+    boolean isConsumer = service == Service.CONSUMER;
+    var list = isConsumer ? new Query("/sources") : new Query("/outbox").with("limit", 1);
     var answer = ask("GET", list, Optional.empty());
     if (answer.status() == 401
         || answer.status() == 429
@@ -117,7 +103,7 @@ public final class Server {
         || (answer.status() == 403 && !code(answer).isEmpty())) {
       requireDone(answer);
     }
-    if (answer.status() < 500 && !answer.body().has("items")) {
+    if (answer.status() < 500 && !answer.body().has(isConsumer ? "sources" : "items")) {
       throw wrongUse(
           "%s is not an Inorder %s; set the address with --%s URL"
               .formatted(url(), service.word(), service.word()));
@@ -170,6 +156,7 @@ public final class Server {
    * @throws IOException if it breaks off
    */
   public BufferedReader follow(Query query, Map<String, String> headers) throws IOException {
+    requireSupportedVersion();
     var client = clients.getFirst();
     var connection = client.stream(query.text(), headers);
     if (connection.getResponseCode() / 100 != 2) {
@@ -179,6 +166,29 @@ public final class Server {
   }
 
   private Reply ask(String method, Query query, Optional<JsonNode> body) {
+    requireSupportedVersion();
+    return send(method, query, body);
+  }
+
+  /**
+   * Refuses a service whose responses a command would misread. A gateway need not expose the health
+   * route, so only the service's own response counts.
+   */
+  private void requireSupportedVersion() {
+    if (isVersionChecked) {
+      return;
+    }
+    var health = send("GET", new Query("/health/live"), Optional.empty()).body();
+    if (health.path("status").asText().equals("live") && !health.has("version")) {
+      throw refused(
+          ("the %s at %s is older than release 0.5; stop all services and replicas, and upgrade them"
+                  + " together (see docs/deploy/compatibility.md)")
+              .formatted(service.word(), url()));
+    }
+    isVersionChecked = true;
+  }
+
+  private Reply send(String method, Query query, Optional<JsonNode> body) {
     try {
       var text = body.map(ExactJson::compact);
       var reply = clients.getFirst().send(method, query.text(), text);

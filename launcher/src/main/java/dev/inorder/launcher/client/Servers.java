@@ -17,7 +17,9 @@ import dev.inorder.nodefile.NodeVariables;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -48,6 +50,10 @@ public final class Servers {
 
   private Duration readTimeout = Server.READ_TIMEOUT;
 
+  /** Each is kept, so that its version is checked once. */
+  private final Map<Service, Server> used = new ConcurrentHashMap<>();
+
+  /** Call it before the first request. */
   public void setReadTimeout(Duration timeout) {
     readTimeout = timeout;
   }
@@ -58,11 +64,11 @@ public final class Servers {
   }
 
   public Server producer() {
-    return server(Service.PRODUCER, producer, "8081");
+    return used.computeIfAbsent(Service.PRODUCER, service -> server(service, producer, "8081"));
   }
 
   public Server consumer() {
-    return server(Service.CONSUMER, consumer, "8082");
+    return used.computeIfAbsent(Service.CONSUMER, service -> server(service, consumer, "8082"));
   }
 
   private Server server(Service service, Optional<String> option, String usualPort) {
@@ -126,7 +132,7 @@ public final class Servers {
   }
 
   public List<JsonNode> upstreams() {
-    return consumer().getOrEmpty(UPSTREAMS).path("items").valueStream().toList();
+    return consumer().get(UPSTREAMS).path("items").valueStream().toList();
   }
 
   /** The upstream that is read into a source, if there is one. */

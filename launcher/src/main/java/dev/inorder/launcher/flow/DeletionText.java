@@ -51,8 +51,6 @@ public final class DeletionText {
       case "relay" -> "the relay's consumer, until it has handled and deleted the flow's events";
       case "reader" ->
           "reader %s, until it has handled and deleted the flow's events".formatted(name);
-      case "upgrade" ->
-          "an upgrade: the relay or its consumer has not announced that it supports erasure";
       case "producer" -> "the producer, until it has deleted its own copies";
       default -> (hold.path("by").asText() + " " + name).strip();
     };

@@ -62,10 +62,7 @@ public @Command(
     }
     output.print(notHandled(answer).orElse(lines(answer, servers, output.terminal())));
     var readers =
-        servers
-            .producer()
-            .findIfSupported(Query.of("/flows/", flow))
-            .map(found -> found.get("readers"));
+        servers.producer().find(Query.of("/flows/", flow)).map(found -> found.get("readers"));
     if (readers.isPresent()) {
       ((ObjectNode) answer).set("readers", readers.get());
       output.print(new NetworkText(output.terminal()).ofFlow(readers.get()));

@@ -37,7 +37,7 @@ public @Command(
         listing.show(consumer, selected.with("source", key), output, EventTable.of("state", ""));
     flow.map(id -> Query.of("/projection/", id).with("source", key))
         .filter(ignored -> !output.isJson())
-        .flatMap(consumer::findIfSupported)
+        .flatMap(consumer::find)
         .ifPresent(found -> output.print(DeletionText.base(found, "consumer")));
     return exitCode;
   }

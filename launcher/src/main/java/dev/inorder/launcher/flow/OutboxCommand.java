@@ -45,7 +45,7 @@ public @Command(
             : EventTable.committed();
     int exitCode = listing.show(servers.producer(), listing.select(list), output, table);
     flow.filter(ignored -> !output.isJson())
-        .flatMap(id -> servers.producer().findIfSupported(Query.of("/flows/", id)))
+        .flatMap(id -> servers.producer().find(Query.of("/flows/", id)))
         .ifPresent(found -> output.print(DeletionText.base(found, "producer")));
     return exitCode;
   }

@@ -77,16 +77,10 @@ final class ReceivedExplanation {
                 .formatted(received.source(), received.applied()));
   }
 
-  /** Prints the consumer's explanation. An older consumer sends only the reason. */
+  /** Prints the consumer's explanation. */
   private void stalled(String word, JsonNode stall, JsonNode state) {
     headline(word + " at seq " + stall.path("seq").asLong(), state);
-    var reason =
-        "%s at event %s. %s For the remedies, see docs/operate/stalled-flows.md."
-            .formatted(
-                stall.path("reason").asText(),
-                stall.path("event_id").asText(stall.path("seq").asText()),
-                stall.path("detail").asText());
-    say("Why: " + Hint.of(stall.at("/explanation/why").asText(reason)));
+    say("Why: " + Hint.of(stall.at("/explanation/why").asText()));
     var prefix = "Next action: ";
     for (var remedy : stall.at("/explanation/remedies")) {
       say(prefix + remedy.path("advice").asText());

@@ -85,8 +85,7 @@ public record ReceivedFlow(Servers servers, String source, String flow, ObjectNo
   /** A flow that is parked at its first event has no projection. */
   public static Optional<ReceivedFlow> find(Servers servers, String source, String flow) {
     var projection = servers.consumer().find(Query.of("/projection/", flow).with("source", source));
-    var parked =
-        servers.consumer().findIfSupported(Query.of("/parked/", flow).with("source", source));
+    var parked = servers.consumer().find(Query.of("/parked/", flow).with("source", source));
     if (projection.isEmpty() && parked.isEmpty()) {
       return Optional.empty();
     }

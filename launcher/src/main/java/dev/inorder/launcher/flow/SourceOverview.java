@@ -27,7 +27,7 @@ record SourceOverview(
     lines.add(
         "flows: %,d blocked, %,d with a gap"
             .formatted(json.at("/flows/blocked").asLong(), json.at("/flows/gap").asLong()));
-    var subscriptions = servers.consumer().getOrEmpty(new Query("/subscriptions"));
+    var subscriptions = servers.consumer().get(new Query("/subscriptions"));
     lines.addAll(SubscriptionText.needingAttention(subscriptions.path("items")));
     servers
         .upstream(source)

@@ -87,7 +87,7 @@ final class SourceTimeline implements Supplier<List<JsonNode>> {
   private List<JsonNode> stalls() {
     var parked =
         consumer
-            .getOrEmpty(new Query("/parked").with("limit", PAGE).with("source", source))
+            .get(new Query("/parked").with("limit", PAGE).with("source", source))
             .path("items")
             .valueStream()
             .map(each -> entry("parked", each));

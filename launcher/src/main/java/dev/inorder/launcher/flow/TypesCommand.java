@@ -174,7 +174,8 @@ public @Command(
       var outcome = register(type.name(), type.jsonToRegister(), "producer", servers.producer());
       item.set("producer", outcome);
       if (servers.feed().hasRelay()) {
-        item.set("consumer", registerAtConsumer(isSubset(outcome) ? inForce(type) : type));
+        var definition = (isSubset(outcome) ? inForce(type) : type).json();
+        item.set("consumer", register(type.name(), definition, "consumer", servers.consumer()));
       }
     }
     output.print(json, List::of);
@@ -192,19 +193,6 @@ public @Command(
     var stored =
         FlowType.ofStored(ExactJson.compact(servers.producer().get(TYPES.item(subset.name()))));
     return stored.timeouts().equals(subset.timeouts()) ? subset : stored;
-  }
-
-  /** Only the producer acts on timeouts, and an older consumer refuses the key. */
-  private JsonNode registerAtConsumer(FlowType type) {
-    try {
-      return register(type.name(), type.json(), "consumer", servers.consumer());
-    } catch (CommandFailed e) {
-      if (type.timeouts().isEmpty()
-          || e.problem().filter(problem -> problem.path("status").asInt() == 400).isEmpty()) {
-        throw e;
-      }
-      return register(type.name(), type.withoutTimeouts().json(), "consumer", servers.consumer());
-    }
   }
 
   private JsonNode register(String type, String json, String service, Server server) {

@@ -1,6 +1,5 @@
 package dev.inorder.launcher.network;
 
-import static dev.inorder.launcher.terminal.CommandFailed.refused;
 import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 
 import dev.inorder.kit.service.ServiceName;
@@ -67,12 +66,12 @@ public final class ReadersCommand extends ClientCommand {
   }
 
   private void list() {
-    var feed = feed();
+    var feed = servers.feed();
     output.print(feed.response(), () -> new NetworkText(output.terminal()).readers(feed.readers()));
   }
 
   private void show(Query query) {
-    var feed = feed();
+    var feed = servers.feed();
     var reader = servers.producer().get(query);
     var text = new NetworkText(output.terminal());
     var lines = new ArrayList<>(text.readers(List.of(reader)));
@@ -103,7 +102,6 @@ public final class ReadersCommand extends ClientCommand {
   }
 
   private void delete(Query query) {
-    feed();
     var response = servers.producer().delete(query, actor.request(reason.orElseThrow()));
     output.print(
         response,
@@ -112,14 +110,6 @@ public final class ReadersCommand extends ClientCommand {
                 "deleted: reader " + response.path("name").asText(),
                 "It no longer holds back retention, and its pending erasures are no longer tracked.",
                 "Its inbox keeps the payloads that it has."));
-  }
-
-  private ReaderList feed() {
-    var producer = servers.producer();
-    return new ReaderList(
-        producer
-            .find(ReaderList.READERS)
-            .orElseThrow(() -> refused(producer.tooOldFor("readers", "0.3"))));
   }
 
   private static Query reader(String name) {

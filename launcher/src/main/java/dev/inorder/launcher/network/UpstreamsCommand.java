@@ -36,12 +36,7 @@ public final class UpstreamsCommand extends ClientCommand {
   @Override
   public Integer call() {
     Listing.checkLimit(limit);
-    var consumer = servers.consumer();
-    var response =
-        (ObjectNode)
-            consumer
-                .find(Servers.UPSTREAMS)
-                .orElseThrow(() -> refused(consumer.tooOldFor("upstreams", "0.3")));
+    var response = (ObjectNode) servers.consumer().get(Servers.UPSTREAMS);
     var upstreams = select(response.path("items"));
     response.putArray("items").addAll(upstreams);
     var lines = new ArrayList<>(new NetworkText(output.terminal()).upstreams(upstreams));

@@ -28,10 +28,6 @@ record Permission(Scope scope, Set<String> types) {
 
   /** What the reader's tokens permit now. */
   static Permission of(String reader, ReaderList feed, Servers servers) {
-    if (!isStatedBy(feed)) {
-      // An older producer recorded these types only after it had checked them against the token.
-      return feed.reader(reader).map(Permission::typesOf).orElse(NOTHING);
-    }
     if (!feed.response().path("requires_token").asBoolean()) {
       return EVERYTHING;
     }
@@ -44,11 +40,6 @@ record Permission(Scope scope, Set<String> types) {
         .findFirst()
         .map(Permission::typesOf)
         .orElse(isOwn ? EVERYTHING : NOTHING);
-  }
-
-  /** Whether the producer is recent enough to say what its tokens permit. */
-  static boolean isStatedBy(ReaderList feed) {
-    return feed.response().has("feed_tokens");
   }
 
   private static Permission typesOf(JsonNode entry) {

@@ -153,12 +153,10 @@ final class Recommit {
     batchBytes = 0;
   }
 
-  /** A timeout counts from the first commit. Older producers have none, and refuse the member. */
+  /** A timeout counts from the first commit. */
   private void addCommitTime(JsonNode item) {
     var advance = (ObjectNode) item.path("event");
-    if (item.has(COMMITTED_AT)
-        && !isBase(advance)
-        && type(advance).filter(types::hasTimeouts).isPresent()) {
+    if (item.hasNonNull(COMMITTED_AT) && !isBase(advance)) {
       advance.set(COMMITTED_AT, item.get(COMMITTED_AT));
     }
   }

@@ -77,8 +77,7 @@ public @Command(
     }
     if (isAsItIs || readers.excludesAny()) {
       output.warn(
-          "a consumer that is left out may have other events at the seqs that new events get. Those flows then stall as conflicts."
-              + " A consumer of an earlier release that has deleted its events drops the new ones, so empty its inbox for this source before it receives more (see docs/operate/backup.md#after-giving-up-events)");
+          "a consumer that is left out may have other events at the seqs that new events get. Those flows then stall as conflicts (see docs/operate/backup.md#after-giving-up-events)");
     }
     var shown = ExactJson.MAPPER.createObjectNode().put("dry_run", isDryRun);
     shown.putArray("plan");
@@ -110,11 +109,6 @@ public @Command(
   private List<InboxReplay.Holder> holders(String source) throws InterruptedException {
     readers.await(servers);
     var holders = new ArrayList<>(readers.holders(servers));
-    if (!holders.isEmpty() && !Permission.isStatedBy(servers.feed())) {
-      output.warn(
-          "this producer is too old to say what its feed tokens permit, so each reader is limited to the types that the producer last recorded for it;"
-              + " if a token has been narrowed or removed since the backup, pass --without for that reader or first upgrade the producer to release 0.4 or newer");
-    }
     relaysConsumer(source).ifPresent(holders::addFirst);
     return holders;
   }

@@ -22,7 +22,6 @@ final class TypeCopy {
   private final Holder holder;
   private final Output output;
   private final Set<String> typesSeen = new HashSet<>();
-  private final Set<String> timed = new HashSet<>();
 
   TypeCopy(Server producer, Holder holder, Output output) {
     this.producer = producer;
@@ -51,7 +50,7 @@ final class TypeCopy {
 
   private static Map<String, JsonNode> definitions(Server server, Query list) {
     Map<String, JsonNode> byType = new TreeMap<>();
-    for (var each : server.getOrEmpty(list).path("items")) {
+    for (var each : server.get(list).path("items")) {
       byType.put(each.path("type").asText(), each);
     }
     return byType;
@@ -61,7 +60,7 @@ final class TypeCopy {
   void copy(String type) {
     if (typesSeen.add(type)) {
       var query = Query.of("/flow-types/", type);
-      // A reader has definitions per source. A released consumer rejects the parameter.
+      // A reader has definitions per source, and a relay's consumer has the registered ones.
       holder
           .consumer()
           .find(query.with("source", holder.reader().map(ignored -> holder.source())))
@@ -69,16 +68,7 @@ final class TypeCopy {
             producer.find(query).ifPresent(own -> keepTimeouts(type, own, definition));
             register(type, query, definition);
           });
-      producer
-          .find(query)
-          .filter(own -> own.path("states").valueStream().anyMatch(state -> state.has(AFTER)))
-          .ifPresent(ignored -> timed.add(type));
     }
-  }
-
-  /** Whether a type that was copied has timeouts at the producer. */
-  boolean hasTimeouts(String type) {
-    return timed.contains(type);
   }
 
   /**

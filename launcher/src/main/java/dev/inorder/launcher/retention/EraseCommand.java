@@ -104,10 +104,6 @@ public final class EraseCommand extends ClientCommand {
   }
 
   private CommandFailed explainNotFound(CommandFailed failure) {
-    var producer = servers.producer();
-    if (producer.findIfSupported(new Query("/retention")).isEmpty()) {
-      return failure.behind(producer.tooOldFor("erasure", "0.3"));
-    }
     return ReceivedFlow.inUpstreams(servers, flow).stream()
         .findFirst()
         .map(received ->

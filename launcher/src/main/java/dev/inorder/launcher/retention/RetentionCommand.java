@@ -1,6 +1,5 @@
 package dev.inorder.launcher.retention;
 
-import static dev.inorder.launcher.terminal.CommandFailed.refused;
 import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -133,15 +132,7 @@ public final class RetentionCommand extends ClientCommand {
   }
 
   private static ObjectNode examine(String service, Server server, Query query) {
-    var first =
-        server
-            .findIfSupported(query)
-            .orElseGet(() -> {
-              if (server.findIfSupported(new Query(query.path())).isPresent()) {
-                return server.get(query); // It is the source that is unknown.
-              }
-              throw refused(server.tooOldFor("retention", "0.3"));
-            });
+    var first = server.get(query);
     return new Progress(1)
         .during(
             "examining the %s's old events".formatted(service),

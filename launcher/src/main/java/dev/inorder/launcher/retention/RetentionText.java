@@ -88,18 +88,15 @@ record RetentionText(Servers servers, Terminal terminal, Optional<Duration> prev
     List<String> lines = new ArrayList<>();
     for (var hold : found.path("held")) {
       var age = Text.age(hold.path("oldest"));
-      // A service before release 0.5 sends neither holder nor advice.
-      var code = (hold.path("by").asText() + " " + hold.path("name").asText()).strip();
       lines.addAll(
           say(
               "Held back by %s: %s, the oldest %sin flow %s"
                   .formatted(
-                      hold.path("holder").asText(code),
+                      hold.path("holder").asText(),
                       amount(hold),
                       age.isEmpty() ? "" : age + " old ",
                       hold.path("flow_id").asText())));
-      var advice = hold.path("advice").asText("For the remedy, see docs/operate/retention.md.");
-      lines.addAll(Text.wrapped(advice, terminal.columns(), "    "));
+      lines.addAll(Text.wrapped(hold.path("advice").asText(), terminal.columns(), "    "));
       commands(hold, Optional.ofNullable(found.path("source").textValue()))
           .forEach(command -> lines.add("  " + command));
     }

@@ -123,7 +123,7 @@ public final class ListenCommand extends ClientCommand {
       mayExist = true;
     } catch (CommandFailed e) {
       mayExist = e.getCause() != null && !(e.getCause() instanceof ConnectException);
-      throw refusal(e, consumer);
+      throw refusal(e);
     }
     output.warn("listening as subscription " + name + "; press Ctrl-C to stop");
     if (!consumer.url().getHost().matches("localhost|127\\.[\\d.]+|\\[::1]")) {
@@ -145,12 +145,12 @@ public final class ListenCommand extends ClientCommand {
     return definition;
   }
 
-  private static CommandFailed refusal(CommandFailed failure, Server consumer) {
+  private static CommandFailed refusal(CommandFailed failure) {
     return String.valueOf(failure.getMessage()).contains("CONSUMER_WEBHOOK_HOSTS")
         ? failure.asRefusal(
             "the consumer refuses webhooks to %s; add it to CONSUMER_WEBHOOK_HOSTS (%s)"
                 .formatted(WebhookReceiver.HOST, SAME_MACHINE))
-        : SubscriptionsCommand.explained(failure, consumer);
+        : failure;
   }
 
   /**

@@ -58,7 +58,7 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
     @Option(
         names = {"-y", "--yes"},
         description =
-            "Do not ask before a replay or a rebuild, and rebuild even if events are no longer stored or a replica of 0.4 runs. Resume even an unfinished rebuild.")
+            "Do not ask before a replay or a rebuild, and rebuild even if events are no longer stored or there is a warning. Resume even an unfinished rebuild.")
     private boolean isConfirmed;
 
     boolean isConfirmed() {
@@ -214,9 +214,6 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
   }
 
   private void confirm(JsonNode status, JsonNode plan) {
-    if (!plan.has("waiting")) {
-      throw refused("the consumer does not support rebuild; upgrade it to release 0.5 or newer");
-    }
     var lines = describe(plan);
     if (SubscriptionText.isPaused(status)) {
       lines.add(

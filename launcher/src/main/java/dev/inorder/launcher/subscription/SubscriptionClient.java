@@ -49,7 +49,7 @@ record SubscriptionClient(
 
   /**
    * Waits until a paused subscription is idle, and says on standard error what for. Returns its
-   * last status, which lacks {@code idle} if it was resumed, or if the consumer runs release 0.4.
+   * last status, which lacks {@code idle} if it was resumed.
    */
   JsonNode awaitIdle(Duration timeout) throws InterruptedException {
     long start = System.nanoTime();
@@ -68,12 +68,8 @@ record SubscriptionClient(
 
   /** Why a status that {@link #awaitIdle} has returned is not idle. */
   String whyNotIdle(JsonNode status) {
-    if (status.has("idle")) {
-      return "subscription %s is paused, but still waits for %s"
-          .formatted(name, waitingFor(status));
-    }
-    return SubscriptionText.isPaused(status)
-        ? "the consumer cannot tell whether handlers are still running; that needs release 0.5"
+    return status.has("idle")
+        ? "subscription %s is paused, but still waits for %s".formatted(name, waitingFor(status))
         : "subscription %s is no longer paused".formatted(name);
   }
 

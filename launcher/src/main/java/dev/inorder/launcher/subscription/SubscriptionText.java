@@ -312,9 +312,9 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
         .endsWith("decides with inorder topics");
   }
 
-  /** A failure's error without its stack trace. Release 0.4 has no summary. */
+  /** A failure's error without its stack trace. */
   static String error(JsonNode failure) {
-    return failure.path("summary").asText(failure.path("error").asText());
+    return failure.path("summary").asText();
   }
 
   public static boolean isPaused(JsonNode subscription) {

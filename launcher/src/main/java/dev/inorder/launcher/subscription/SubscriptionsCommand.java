@@ -8,7 +8,6 @@ import dev.inorder.launcher.client.ClientCommand;
 import dev.inorder.launcher.client.ClientCommand.ActorOption;
 import dev.inorder.launcher.client.Listing;
 import dev.inorder.launcher.client.Query;
-import dev.inorder.launcher.client.Server;
 import dev.inorder.launcher.client.SourceOption.Source;
 import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.Details;
@@ -152,39 +151,28 @@ public final class SubscriptionsCommand extends ClientCommand {
   @Override
   public Integer call() throws InterruptedException {
     checkUsage();
-    try {
-      // A group that cannot be asked is refused before anything is paused.
-      consumerGroup.ifPresent(ignored -> client().statusWithReader());
-      switch (action) {
-        case LIST -> list();
-        case SHOW -> show();
-        case ERRORS -> failures().list();
-        case PAUSE -> change("paused");
-        case RESUME -> change("resumed");
-        case DELETE -> change("deleted");
-        case RETRY, SKIP -> {
-          if (many.isGiven()) {
-            failures().act(action.word(), request().put("dry_run", isDryRun), many);
-          } else {
-            actOnFlow();
-          }
+    // A group that cannot be asked is refused before anything is paused.
+    consumerGroup.ifPresent(ignored -> client().statusWithReader());
+    switch (action) {
+      case LIST -> list();
+      case SHOW -> show();
+      case ERRORS -> failures().list();
+      case PAUSE -> change("paused");
+      case RESUME -> change("resumed");
+      case DELETE -> change("deleted");
+      case RETRY, SKIP -> {
+        if (many.isGiven()) {
+          failures().act(action.word(), request().put("dry_run", isDryRun), many);
+        } else {
+          actOnFlow();
         }
-        case REPLAY -> replay();
-        case CANCEL -> cancel();
-        case REBUILD -> rebuild();
-        case ACKNOWLEDGE -> acknowledge();
       }
-    } catch (CommandFailed e) {
-      throw explained(e, servers.consumer());
+      case REPLAY -> replay();
+      case CANCEL -> cancel();
+      case REBUILD -> rebuild();
+      case ACKNOWLEDGE -> acknowledge();
     }
     return output.exitCode().code();
-  }
-
-  /** Tells a consumer that predates subscriptions from an unknown name. */
-  static CommandFailed explained(CommandFailed failure, Server consumer) {
-    return failure.isNotFound() && consumer.find(SUBSCRIPTIONS).isEmpty()
-        ? failure.asRefusal(consumer.tooOldFor("subscriptions", "0.2"))
-        : failure;
   }
 
   private void checkUsage() {
@@ -259,8 +247,7 @@ public final class SubscriptionsCommand extends ClientCommand {
         lines.add("Stopped at --limit %d.".formatted(limit));
       }
     }
-    if (subscription.path("failing_flows").asLong() > 1
-        && subscription.at("/last_error").has("summary")) {
+    if (subscription.path("failing_flows").asLong() > 1) {
       lines.add("To group the failing flows by their error, and act on many at once:");
       lines.add(Hint.command("subscriptions errors", name, servers.consumerOptions()));
     }
@@ -301,7 +288,7 @@ public final class SubscriptionsCommand extends ClientCommand {
     output.print(response, List::of);
   }
 
-  /** Scripts for earlier releases expect exit code 0 once it is paused, and give no timeout. */
+  /** Without --timeout or --consumer-group, the pause alone is a success. */
   private void awaitIdle(ObjectNode response) throws InterruptedException {
     var status = client().awaitIdle(timeout(DEFAULT_TIMEOUT_SECONDS));
     response.remove(IDLENESS);
@@ -365,13 +352,11 @@ public final class SubscriptionsCommand extends ClientCommand {
     }
   }
 
-  /** Release 0.4 does not count the repeats, and a count that has stopped may lack them. */
+  /** A count that has stopped at its limit may lack the repeats. */
   private void confirm(ObjectNode request) {
     var plan = client().preview(request);
     boolean isOfUnhandled = request.path("missed").asBoolean() || request.has("skipped");
-    boolean mayRepeat =
-        plan.path("repeated").asLong(plan.path("events").asLong()) > 0
-            || !plan.path("counted_all").asBoolean();
+    boolean mayRepeat = plan.path("repeated").asLong() > 0 || !plan.path("counted_all").asBoolean();
     var question =
         "Replay %s for subscription %s?".formatted(MissText.events(plan.path("events")), name);
     if (mayRepeat

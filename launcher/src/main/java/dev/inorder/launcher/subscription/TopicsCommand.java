@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.launcher.client.ClientCommand;
 import dev.inorder.launcher.client.ClientCommand.ActorOption;
 import dev.inorder.launcher.client.Query;
-import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.ExitCode;
 import dev.inorder.launcher.terminal.Hint;
 import dev.inorder.launcher.terminal.Table;
@@ -81,15 +80,7 @@ public final class TopicsCommand extends ClientCommand {
     if (change.isPresent() && reason.isEmpty() && !isDryRun) {
       throw wrongUse(Hint.of("topics --accept needs a --reason; see ./inorder topics --help"));
     }
-    try {
-      change.ifPresentOrElse(this::accept, this::show);
-    } catch (CommandFailed e) {
-      throw e.isNotFound() && servers.consumer().find(SUBSCRIPTIONS.item(name)).isPresent()
-          ? e.asRefusal(
-              "the consumer at %s does not remember topics; upgrade it to release 0.5 or newer"
-                  .formatted(servers.consumer().url()))
-          : e;
-    }
+    change.ifPresentOrElse(this::accept, this::show);
     return ExitCode.DONE.code();
   }
 

@@ -168,12 +168,16 @@ class UnsteadyProducerTest {
   private void answer(HttpExchange exchange) throws IOException {
     try (exchange) {
       var body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
-      asked.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + body);
-      // Like a released producer, it has no readers.
+      var path = exchange.getRequestURI().getPath();
+      if (!path.equals("/health/live")) {
+        asked.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + body);
+      }
       var said =
-          exchange.getRequestURI().getPath().equals("/readers")
-              ? new Said(404, "{}")
-              : answers.remove();
+          switch (path) {
+            case "/health/live" -> new Said(200, "{\"status\":\"live\",\"version\":\"0.5.0\"}");
+            case "/readers" -> new Said(200, "{\"relay\":true,\"items\":[]}");
+            default -> answers.remove();
+          };
       var bytes = said.body().getBytes(UTF_8);
       exchange.sendResponseHeaders(said.status(), bytes.length);
       exchange.getResponseBody().write(bytes);

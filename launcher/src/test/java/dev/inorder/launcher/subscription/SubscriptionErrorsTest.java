@@ -30,10 +30,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The subscription commands with bad input, an older consumer, or one that cannot deliver. */
+/**
+ * The subscription commands with bad input, a service that is too old, or a consumer that cannot
+ * deliver.
+ */
 class SubscriptionErrorsTest {
   private final Map<String, String> responses =
-      new ConcurrentHashMap<>(Map.of("GET /inbox", "{\"items\":[]}", "GET /sources", "{}"));
+      new ConcurrentHashMap<>(Map.of("GET /sources", "{\"sources\":[]}"));
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final StringWriter output = new StringWriter();
   private final HttpServer services =
@@ -79,22 +82,26 @@ class SubscriptionErrorsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"subscriptions", "subscriptions retry mail A", "listen"})
-  void olderConsumerIsReportedAsSuch(String command) {
+  @ValueSource(
+      strings = {"subscriptions", "subscriptions pause mail --reason r", "listen", "flow", "tail"})
+  void serviceWithoutAVersionIsRefusedBeforeAnyOtherRequest(String command) {
+    responses.put("GET /health/live", "{\"status\":\"live\"}");
+
     assertThat(run(command)).isEqualTo(1);
-    assertThat(output.toString()).contains("does not support subscriptions").hasLineCount(1);
+    assertThat(output.toString())
+        .contains("is older than release 0.5", "upgrade them together")
+        .hasLineCount(1);
+    assertThat(requests).containsOnly("GET /health/live");
   }
 
   @Test
-  void previousReleaseIsPausedWithAWarningAndNotRebuilt() {
-    responses.put("GET /subscriptions/mail", "{\"state\":\"paused\"}");
-    responses.put("POST /subscriptions/mail/pause", "{\"result\":\"paused\"}");
-    responses.put("POST /subscriptions/mail/replay", "{\"events\":1}");
+  void versionIsCheckedOncePerCommand() {
+    responses.put("GET /health/live", "{\"status\":\"live\",\"version\":\"0.5.0\"}");
+    responses.put("GET /subscriptions/mail", "{}");
+    responses.put("GET /subscriptions/mail/flows", "{\"items\":[]}");
 
-    assertThat(run("subscriptions rebuild mail --reason r --empty-with true")).isEqualTo(1);
-    assertThat(requests).doesNotContain("POST /subscriptions/mail/pause");
-    assertThat(run("subscriptions pause mail --reason r")).isZero();
-    assertThat(output.toString()).contains("does not support rebuild", "cannot tell whether");
+    assertThat(run("subscriptions show mail")).isZero();
+    assertThat(requests).containsOnlyOnce("GET /health/live");
   }
 
   @Test
@@ -113,15 +120,6 @@ class SubscriptionErrorsTest {
     assertThat(run(rebuild + " --yes")).isEqualTo(1);
     assertThat(output.toString()).contains("the replay was cancelled");
     assertThat(requests).doesNotContain("POST /subscriptions/mail/resume");
-  }
-
-  @Test
-  void explainWorksWithAnOlderConsumer() {
-    responses.put("GET /flows/A/explain", "{\"holder\":\"nobody\"}");
-    responses.put("GET /epoch", "{\"source\":\"s\"}");
-    responses.put("GET /projection/A", "{\"flow_id\":\"A\"}");
-    assertThat(run("explain A --json")).isZero();
-    assertThat(output.toString()).isEqualToIgnoringNewLines("{\"holder\":\"nobody\"}");
   }
 
   @Test

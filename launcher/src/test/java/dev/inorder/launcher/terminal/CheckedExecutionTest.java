@@ -29,7 +29,7 @@ class CheckedExecutionTest {
         exchange -> {
           try (exchange) {
             boolean isConsumer = exchange.getRequestURI().getPath().startsWith("/consumer");
-            var body = isConsumer ? "{\"code\":\"busy\"}" : "{\"items\":[],\"next_cursor\":null}";
+            var body = isConsumer ? "{\"code\":\"busy\"}" : "{\"items\":[],\"relay\":true}";
             exchange.getResponseHeaders().set("Content-Type", "application/json");
             exchange.sendResponseHeaders(isConsumer ? 503 : 200, body.length());
             exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));

@@ -101,7 +101,7 @@ class RebuildIT extends StackTest {
   }
 
   @Test
-  void pauseWithoutATimeoutSucceedsAsReleasedAndWarns() {
+  void pauseWithoutATimeoutSucceedsAndWarns() {
     var pause = run("pause");
 
     assertThat(pause.exitCode()).isZero();

@@ -3,13 +3,13 @@ package dev.inorder.system.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Role;
 import dev.inorder.kit.http.Route;
 import dev.inorder.kit.http.server.HttpServer;
 import dev.inorder.kit.service.Version;
 import dev.inorder.launcher.client.Client;
-import dev.inorder.launcher.stack.Demo.Step;
 import dev.inorder.system.api.Served;
 import dev.inorder.system.api.ServedNode;
 import java.io.IOException;
@@ -42,7 +42,7 @@ class RelayMapIT extends NetworkPageTest {
     awaitText(row("A"), "accepted", "applied", "event 1 at billing");
     awaitText("#lamps", "relay");
     awaitText("#version", Version.CURRENT);
-    assertThat(browser.text("#lamps")).doesNotContain(Version.CURRENT, "older");
+    assertThat(browser.text("#lamps")).doesNotContain(Version.CURRENT, "too old");
     assertThatAllCanUseItOnAnyScreen();
     click(row("A") + " a");
     awaitText("#flow", "Identical in outbox and inbox", "accepted 0, applied 0 of 1");
@@ -50,35 +50,21 @@ class RelayMapIT extends NetworkPageTest {
   }
 
   @Test
-  void servicesWithoutTheNewRoutesShowThePipe() {
-    var producer = producer();
-    openRelay(asReleased(producer), asReleased(consumer()));
-    var step = Step.of("A", 3).getFirst();
-    client(producer.port()).post(step.advancePath(), step.advance());
-    awaitText(row("A"), "All committed events are applied");
-    assertThat(browser.find("#map").isDisplayed()).isFalse();
+  void serviceOfAnotherReleaseShowsItsVersion() {
+    openRelay(producer().port(), consumerWithHealth(ready().put("version", "0.5.0")));
+
+    awaitText("#version", Version.CURRENT);
+    awaitText("#lamps [data-key=consumer]", "0.5.0", "ready");
     assertThat(browser.text("#notices")).isEmpty();
-    assertThat(browser.complaints())
-        .isNotEmpty()
-        .allMatch(line -> line.matches(".*/(readers|upstreams) .* 404 .*"));
   }
 
   @Test
-  void serviceWithoutAVersionIsShownAsOlder() {
-    var ready = Response.json(200, JsonNodeFactory.instance.objectNode().put("status", "ready"));
-    var routes =
-        consumer().routes().stream()
-            .map(route ->
-                route.path().equals("/health/ready")
-                    ? Route.get(Role.ANYBODY, route.path(), ignored -> ready)
-                    : route);
-    var consumer = closedLater(HttpServer.start("127.0.0.1", 0, routes.toList(), ignored -> {}));
+  void serviceWithoutAVersionIsShownAsTooOld() {
+    openRelay(producer().port(), consumerWithHealth(ready()));
 
-    openRelay(producer().port(), consumer.port());
-
-    awaitText("#version", Version.CURRENT);
-    awaitText("#lamps [data-key=consumer]", "0.4 or older", "ready");
-    assertThat(browser.text("#lamps [data-key=producer]")).doesNotContain("older");
+    awaitText("#lamps [data-key=consumer]", "too old");
+    awaitText("#notices", "The consumer is older than release 0.5", "upgrade them together");
+    assertThat(browser.text("#lamps [data-key=producer]")).doesNotContain("too old");
     assertThatAllCanUseItOnAnyScreen();
     assertThat(browser.complaints()).isEmpty();
   }
@@ -93,10 +79,17 @@ class RelayMapIT extends NetworkPageTest {
         Served.consumer(folder.resolve("consumer.db"), LIMIT, Map.of("CONSUMER_APPLY", "auto")));
   }
 
-  private int asReleased(Served service) {
+  private static ObjectNode ready() {
+    return JsonNodeFactory.instance.objectNode().put("status", "ready");
+  }
+
+  private int consumerWithHealth(ObjectNode health) {
     var routes =
-        service.routes().stream()
-            .filter(route -> !route.path().matches("/(readers|upstreams|parked).*"));
+        consumer().routes().stream()
+            .map(route ->
+                route.path().equals("/health/ready")
+                    ? Route.get(Role.ANYBODY, route.path(), ignored -> Response.json(200, health))
+                    : route);
     return closedLater(HttpServer.start("127.0.0.1", 0, routes.toList(), ignored -> {})).port();
   }
 

@@ -212,25 +212,6 @@ class SubscriptionConsoleIT extends BrowserTest {
   }
 
   @Test
-  void consumerWithoutSubscriptionRoutesHidesOnlyThatSection() {
-    subscribe("old");
-    open("#starts_with=O");
-    awaitText("#subscriptions", "old");
-    browser.number(
-        """
-        (real => {
-          window.fetch = async (path, options) => path.includes('/subscriptions')
-            ? new Response('{"code":"not_found"}', { status: 404 }) : real(path, options);
-          return 0;
-        })(fetch)\
-        """);
-    eventually(() -> assertThat(browser.find("#subscriptions").isDisplayed()).isFalse());
-    appendEvents("old", "O", 1);
-    awaitText(row("O"), "All committed events are applied");
-    assertThat(browser.text("#notices")).isEmpty();
-  }
-
-  @Test
   void missedEventsAreShownUntilReplayedOrAcknowledged() {
     register("ledger", "type: ledger");
     subscribeTo("ledger", List.of("ledger.noted", "ledger.paid"));

@@ -14,13 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What each service is sent of a type's timeouts. */
-class ReleasedConsumerTest {
+class TypeTimeoutsTest {
   private static final String JOB = "type: job\ninitial: busy\nstates: {busy: {on: {ran: busy}%s}}";
   private static final String UNTIMED =
       "{\"initial\":\"busy\",\"states\":{\"busy\":{\"on\":{\"ran\":\"busy\"}}},\"type\":\"job\"}";
@@ -31,7 +30,7 @@ class ReleasedConsumerTest {
   private final List<HttpServer> servers = new CopyOnWriteArrayList<>();
   private final List<String> stored = new CopyOnWriteArrayList<>();
 
-  ReleasedConsumerTest(@TempDir Path folder) {
+  TypeTimeoutsTest(@TempDir Path folder) {
     this.folder = folder;
   }
 
@@ -41,24 +40,15 @@ class ReleasedConsumerTest {
   }
 
   @Test
-  void releasedConsumerGetsTheTypeWithoutTimeouts() throws IOException {
-    var released = serve(body -> body.contains("\"after\""));
-
-    register(JOB.formatted(", after: {1h: ran}"), serve(ignored -> false), released);
-
-    assertThat(stored).containsExactly(TIMED, UNTIMED);
-  }
-
-  @Test
   void onlyTheProducerIsToldOfOff() throws IOException {
-    register(JOB.formatted(", after: off"), serve(ignored -> false), serve(ignored -> false));
+    register(JOB.formatted(", after: off"), serve("updated"), serve("updated"));
 
     assertThat(stored).containsExactly(TIMED.replace("{\"1h\":\"ran\"}", "\"off\""), UNTIMED);
   }
 
   @Test
   void consumerGetsTheTimeoutThatTheProducerKept() throws IOException {
-    register(JOB.formatted(""), serve(ignored -> false, "subset"), serve(ignored -> false));
+    register(JOB.formatted(""), serve("subset"), serve("updated"));
 
     assertThat(stored).containsExactly(UNTIMED, TIMED);
   }
@@ -81,11 +71,7 @@ class ReleasedConsumerTest {
     assertThat(exitCode).as(output.toString()).isZero();
   }
 
-  private String serve(Predicate<String> refuses) throws IOException {
-    return serve(refuses, "updated");
-  }
-
-  private String serve(Predicate<String> refuses, String result) throws IOException {
+  private String serve(String result) throws IOException {
     var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     servers.add(server);
     server.createContext(
@@ -93,16 +79,15 @@ class ReleasedConsumerTest {
         exchange -> {
           try (exchange) {
             var body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
-            boolean isRefused = refuses.test(body);
-            if (!isRefused && !body.isEmpty()) {
+            if (!body.isEmpty()) {
               stored.add(body);
             }
-            var accepted =
+            var response =
                 body.isEmpty() && exchange.getRequestURI().getPath().endsWith("/job")
                     ? TIMED
-                    : "{\"items\":[],\"result\":\"%s\"}".formatted(result);
-            var response = isRefused ? "{\"status\":400,\"code\":\"invalid_request\"}" : accepted;
-            exchange.sendResponseHeaders(isRefused ? 400 : 200, 0);
+                    : "{\"items\":[],\"sources\":[],\"relay\":true,\"result\":\"%s\"}"
+                        .formatted(result);
+            exchange.sendResponseHeaders(200, 0);
             exchange.getResponseBody().write(response.getBytes(UTF_8));
           }
         });
