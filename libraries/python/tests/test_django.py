@@ -409,7 +409,8 @@ def test_webhooks_record_commits_with_the_handlers_orm_writes(name, objects, row
 
 def test_single_transaction_works_inside_a_tests_atomic(name, objects):
     take = """SELECT 'app' AS source, CAST(:flow AS text) AS flow_id, 1 AS seq, 'e' AS event_id, 'job.a' AS kind,
-        1 AS schema, '{}'::json AS payload, now() AS committed_at, NULL AS traceparent, 1 AS attempt"""
+        1 AS schema, '{}'::json AS payload, now() AS committed_at, NULL AS traceparent, 1 AS attempt,
+        NULL AS replayed_at, false AS is_history"""
     worker = inorder.django.Worker(name)
     worker.on("job.a")(lambda event: objects.create(value=objects.count()) and int(event.flow_id))
     with transaction.atomic():

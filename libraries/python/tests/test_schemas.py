@@ -96,9 +96,9 @@ def test_concurrent_appends_are_checked_and_keep_their_order(url, db, name):
     assert [event.payload["n"] for event in inorder.read_events(db, name)] == [*range(5)]
 
 
-def test_role_with_the_grants_of_release_0_4_appends_with_one_warning(url, name, warnings):
+def test_role_without_the_grant_for_validation_appends_with_one_warning(url, name, warnings):
     register(name, '{"paid":{"1":{"required":["n"]}}}')
-    with psycopg.connect(url.replace("user=app", "user=released")) as own:
+    with psycopg.connect(url.replace("user=app", "user=appender")) as own:
         assert [inorder.append(own, name, f"{name}.paid", {"n": n}) for n in range(2)] == [1, 2]
 
     [warning] = warnings()

@@ -146,7 +146,7 @@ def test_caught_timeout_of_an_append_fails_the_commit(with_db, db, name, rows, e
                 await insert(other, name)
                 task = asyncio.create_task(inorder.append_async(other, name, "job.b"))
                 await asyncio.to_thread(eventually, lambda: db.execute(waiters).rowcount)
-                with pytest.raises(asyncio.TimeoutError):
+                with pytest.raises(TimeoutError):
                     await asyncio.wait_for(task, 0)
 
     with db.transaction():

@@ -87,7 +87,7 @@ def test_added_kind_gets_the_events_between_subscribe_and_the_start(
 
 
 def test_subscribe_raises_without_a_handler_or_the_grant(url, name):
-    worker = inorder.Worker(url.replace("user=app", "user=released"), name)
+    worker = inorder.Worker(url.replace("user=app", "user=appender"), name)
     with pytest.raises(RuntimeError, match="needs a handler"):
         worker.subscribe()
 

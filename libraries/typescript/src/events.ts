@@ -60,8 +60,8 @@ interface WireContext {
   committed_at?: string | null;
   traceparent?: string | null;
   attempt: number;
-  replayed_at?: string | number | null;
-  is_history?: boolean | null;
+  replayed_at?: string | null;
+  is_history?: boolean;
 }
 
 export function recorded({ seq, event_id, kind, schema, payload }: WireEvent): RecordedEvent {
@@ -73,7 +73,7 @@ export function received(event: WireEvent & WireContext, json: string): Event {
   return {
     ...recorded(event), flowId: event.flow_id, source, json, traceparent, attempt,
     committedAt: committed_at ? new Date(committed_at) : null,
-    replayedAt: replayed_at == null ? null : new Date(replayed_at), isHistory: event.is_history === true,
+    replayedAt: replayed_at ? new Date(replayed_at) : null, isHistory: event.is_history === true,
     idempotencyKey: purpose => hash([source, event.flow_id, event.seq, event.event_id, purpose].join('\n')),
   };
 }

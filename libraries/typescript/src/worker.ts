@@ -38,10 +38,6 @@ const LIMITS = { concurrency: 256, batchSize: 1000, pollIntervalMs: 3_600_000, s
 const TIMEOUTS = {
   connectionTimeoutMillis: 10_000, query_timeout: 60_000, keepAlive: true, keepAliveInitialDelayMillis: 30_000,
 };
-// This is what the SQL function replay_of does, which release 0.4 lacks.
-const REPLAY = `split_part(split_part(
-  current_setting('inorder.replays', true), chr(10) || seq || ' ' || flow_id || chr(9), 2), chr(10), 1)`;
-const REPLAY_COLUMNS = `nullif(substr(${REPLAY}, 2), '')::bigint AS replayed_at, left(${REPLAY}, 1) = '1' AS is_history`;
 const HEARTBEAT_MS = 10_000;
 const NO_SUBSCRIPTION = '42704';
 const SERIALIZATION_FAILURE = '40001';
@@ -214,7 +210,7 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
 
   /** Returns whether there were events. */
   async #handleBatch(pool: Pool): Promise<boolean> {
-    const take = `SELECT * FROM ${this.#inbox}.take_with_context($1, $2::text::integer)`;
+    const take = `SELECT * FROM ${this.#inbox}.take_with_context($1, $2::text::integer), ${this.#inbox}.replay_of(flow_id, seq)`;
     const size = this.isExternal || this.#suspects > 0 ? 1 : this.#options.batchSize;
     const events: Event[] = [];
     try {
@@ -236,8 +232,7 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
   /** Adds what it takes to `events`, so that the caller knows them after a failure too. */
   async #handleTaken(pool: Pool, take: string, values: string[], events: Event[]): Promise<void> {
     const adapter = this.#orm ?? guarded<TransactionOf<Source>>(pool);
-    const sql = `WITH event AS (SELECT *, ${REPLAY_COLUMNS} FROM (${take}) AS taken)
-      SELECT to_json(event)::text AS row, payload::text AS json FROM event`;
+    const sql = `WITH event AS (${take}) SELECT to_json(event)::text AS row, payload::text AS json FROM event`;
     const hasAppended = await this.#transaction(adapter, async db => {
       for (const [row = '', json = ''] of await select(adapter.join(db), sql, values)) events.push(received(JSON.parse(row), json));
       for (const event of events) await this.handle(event, db);

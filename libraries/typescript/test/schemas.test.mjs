@@ -94,13 +94,13 @@ test('a schema that Ajv would misread is left to the consumer, with a warning', 
   assert.match((await warned)[0].message, /unevaluatedProperties/);
 });
 
-test('a role with the grants of release 0.4 appends with a warning', async t => {
-  const [name, released] = [newName(t), new pg.Pool({ connectionString: DATABASE_URL.replace('user=app', 'user=released') })];
-  t.after(() => released.end());
+test('a role without the grant for validation appends with a warning', async t => {
+  const [name, appender] = [newName(t), new pg.Pool({ connectionString: DATABASE_URL.replace('user=app', 'user=appender') })];
+  t.after(() => appender.end());
   await register(name, '{"paid":{"1":{"required":["n"]}}}');
   const warned = once(process, 'warning');
 
-  assert.equal(await transaction(released, db => append(db, name, `${name}.paid`, { n: 1 })), 1);
+  assert.equal(await transaction(appender, db => append(db, name, `${name}.paid`, { n: 1 })), 1);
 
   assert.match((await warned)[0].message, /GRANT EXECUTE ON FUNCTION "outbox".append_validated/);
 });

@@ -76,7 +76,7 @@ test('a serializable subscribe succeeds beside another one', async t => {
 
 test('subscribe rejects without a handler or the grant', async t => {
   const name = newName(t);
-  const worker = new Worker(DATABASE_URL.replace('user=app', 'user=released'), name);
+  const worker = new Worker(DATABASE_URL.replace('user=app', 'user=appender'), name);
 
   await assert.rejects(worker.subscribe(), /needs a handler/);
   await assert.rejects(worker.on(`job.${name}`, async () => undefined).subscribe(), /permission denied for schema inbox/);

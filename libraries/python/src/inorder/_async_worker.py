@@ -2,9 +2,7 @@ import asyncio
 import inspect
 from collections.abc import Callable, Iterator
 from contextlib import AbstractAsyncContextManager, contextmanager, suppress
-from typing import Any
-
-from typing_extensions import Self, Unpack
+from typing import Any, Self, Unpack
 
 from ._base_worker import BaseWorker, Job, Run, Settings
 from ._calls import log
@@ -81,7 +79,7 @@ class AsyncWorker(BaseWorker):
             await self._own.close()
 
     async def _handle_once(self, take: str, /, **values: object) -> list[Event[Any]]:
-        """Runs one transaction in this task. `take` is a SELECT with the columns of take_with_context."""
+        """Runs one transaction in this task. `take` selects the columns of take_with_context and replay_of."""
         return await self._transact_once(take, values)
 
     def _check(self, handler: Callable[..., object]) -> None:
@@ -89,8 +87,8 @@ class AsyncWorker(BaseWorker):
             raise TypeError(f"{handler} must be an async def. It would block the loop, so use Worker otherwise")
 
     def _is_interruption(self, error: BaseException) -> bool:
-        # A handler also gets CancelledError from a task that it awaits. Python 3.10 cannot tell the two apart.
-        if isinstance(error, asyncio.CancelledError) and getattr(asyncio.current_task(), "cancelling", int)():
+        # A handler also gets CancelledError from a task that it awaits, which only fails its event.
+        if isinstance(error, asyncio.CancelledError) and (task := asyncio.current_task()) and task.cancelling():
             return True
         return self._is_cancelling or isinstance(error, KeyboardInterrupt | GeneratorExit)
 
@@ -102,7 +100,7 @@ class AsyncWorker(BaseWorker):
 
     async def _wait(self, flag: Any, seconds: float) -> bool:
         if seconds:
-            with suppress(asyncio.TimeoutError):
+            with suppress(TimeoutError):
                 await asyncio.wait_for(flag.wait(), seconds)
         return bool(flag.is_set())
 

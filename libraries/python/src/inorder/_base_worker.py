@@ -9,9 +9,7 @@ from abc import ABC, abstractmethod
 from collections.abc import AsyncIterator, Callable, Coroutine
 from contextlib import AbstractContextManager, asynccontextmanager, suppress
 from dataclasses import dataclass, field
-from typing import Any, Literal, TypedDict
-
-from typing_extensions import Unpack
+from typing import Any, Literal, TypedDict, Unpack
 
 from ._adapters import driver_for
 from ._calls import Call, log
@@ -23,14 +21,10 @@ from ._handlers import EVENT, Handlers
 from ._sql import guarded, query, quoted, sqlstate
 from ._watchdog import MARK, PROBE_INTERVAL, Watchdog
 
-_TAKE = "SELECT * FROM {}.take_with_context(:name, CAST(:size AS integer))"
-# This is what the SQL function replay_of does, which release 0.4 lacks.
-_REPLAY = """split_part(split_part(
-    current_setting('inorder.replays', true), chr(10) || seq || ' ' || flow_id || chr(9), 2), chr(10), 1)"""
+_TAKE = "SELECT * FROM {0}.take_with_context(:name, CAST(:size AS integer)), {0}.replay_of(flow_id, seq)"
 _AS_JSON = f"""SELECT to_json(event)::text FROM (
     SELECT source, flow_id, seq, event_id, kind, schema, NULL AS payload, payload::text AS json,
-        committed_at, traceparent, attempt, (left({_REPLAY}, 1) = '1') IS TRUE AS is_history,
-        to_timestamp(0) + nullif(substr({_REPLAY}, 2), '')::bigint * interval '1 millisecond' AS replayed_at
+        committed_at, traceparent, attempt, is_history, replayed_at
     FROM {MARK}, ({{}}) AS taken) AS event"""
 _FAIL = "SELECT {}.fail(:name, :flow_id, CAST(:seq AS bigint), :error, :source)"
 _MAY_SUBSCRIBE = "SELECT has_function_privilege(:function, 'EXECUTE')"

@@ -3,9 +3,7 @@
 import json
 from collections.abc import Coroutine
 from functools import partial
-from typing import Any
-
-from typing_extensions import Unpack
+from typing import Any, Unpack
 
 from ._adapters import driver_for
 from ._awaiting import finish

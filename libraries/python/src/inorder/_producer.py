@@ -3,11 +3,10 @@ import random
 import secrets
 import time
 from email.utils import mktime_tz, parsedate_tz
-from typing import Any
+from typing import Any, Unpack
 from urllib.parse import quote
 
 import httpx
-from typing_extensions import Unpack
 
 from ._errors import REFUSALS, InorderError, InvalidRequest, InvalidTransition, OutcomeUnknown, Refused, Unavailable
 from ._events import Flow, Id, Options, RecordedEvent, checked_id

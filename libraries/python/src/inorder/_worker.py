@@ -3,9 +3,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
-from typing import Any
-
-from typing_extensions import Self, Unpack
+from typing import Any, Self, Unpack
 
 from ._awaiting import finish
 from ._base_worker import BaseWorker, Job, Run, Settings
@@ -48,7 +46,7 @@ class ThreadWorker(BaseWorker):
         self._is_running = False
 
     def _handle_once(self, take: str, /, **values: object) -> list[Event[Any]]:
-        """Runs one transaction on this thread. `take` is a SELECT with the columns of take_with_context."""
+        """Runs one transaction on this thread. `take` selects the columns of take_with_context and replay_of."""
         return finish(self._transact_once(take, values))
 
     def _new_run(self) -> Run:

@@ -29,7 +29,8 @@ _APPENDED = """SELECT to_json(event)::text FROM (
     SELECT source, flow_id, seq, event_id, kind, schema, NULL AS payload, payload::text AS json, committed_at, traceparent
     FROM inorder_test.appended WHERE flow_id = coalesce(:flow_id, flow_id) ORDER BY position) AS event"""
 _DELIVER = "SELECT inorder_test.deliver(:source, :flow_id, :kind, :payload, CAST(:schema AS integer), :event_id)"
-_TAKE = "SELECT * FROM inorder_test.take(:name, string_to_array(:kinds, ' '))"
+_TAKE = """SELECT *, NULL AS replayed_at, false AS is_history
+    FROM inorder_test.take(:name, string_to_array(:kinds, ' '))"""
 _NO_COMMAND = (
     "The tests need the package inorder[node], the command inorder on the PATH, or INORDER_TEST_SCRIPT naming a file"
     " with the output of inorder schema --test"

@@ -1,9 +1,8 @@
 """The package's functions on Django's connection. `using` names another alias than that of the setting INORDER."""
 
-from typing import Any
+from typing import Any, Unpack
 
 from django.db import connections
-from typing_extensions import Unpack
 
 from .. import _outbox
 from .._events import Flow, Id, Options, RecordedEvent

@@ -1,12 +1,11 @@
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from functools import partial
-from typing import Any
+from typing import Any, Unpack
 
 from django.core.exceptions import ImproperlyConfigured
 from django.db import connections
 from django.utils.module_loading import autodiscover_modules
-from typing_extensions import Unpack
 
 from .._adapters import driver_for
 from .._base_worker import Job, Run, Settings

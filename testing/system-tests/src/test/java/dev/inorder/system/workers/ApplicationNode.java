@@ -13,7 +13,7 @@ import java.util.List;
 /**
  * The node {@code app} on PostgreSQL, which reads its own events and those of the node {@code
  * other} on SQLite. Both have the free stream {@code job}. The role {@code app} has the documented
- * grants, and the role {@code released} only the one for appending that 0.4 documented.
+ * grants, and the role {@code appender} only the one for {@code append}.
  */
 final class ApplicationNode implements AutoCloseable {
   private static final String GRANTS =
@@ -21,7 +21,7 @@ final class ApplicationNode implements AutoCloseable {
       CREATE ROLE app LOGIN; CREATE SCHEMA app AUTHORIZATION app; GRANT USAGE ON SCHEMA outbox, inbox TO app;
       GRANT EXECUTE ON FUNCTION outbox.append, outbox.append_validated, outbox.read_flow, outbox.read_events, outbox.erase,
         inbox.take, inbox.fail, inbox.subscribe TO app;
-      CREATE ROLE released LOGIN; GRANT USAGE ON SCHEMA outbox TO released; GRANT EXECUTE ON FUNCTION outbox.append TO released;
+      CREATE ROLE appender LOGIN; GRANT USAGE ON SCHEMA outbox TO appender; GRANT EXECUTE ON FUNCTION outbox.append TO appender;
       SET ROLE app;
       """;
 
