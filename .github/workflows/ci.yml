@@ -9,15 +9,18 @@ on:
 permissions:
   contents: read
 
+# Without this, a step in a container runs with sh.
+defaults: { run: { shell: bash } }
+
 jobs:
   verify:
     name: mvn verify on PostgreSQL ${{ matrix.postgres }}
     runs-on: ubuntu-24.04
     timeout-minutes: 30
-    # The tests look for programs where Debian installs them. Debian 12 also has Java 17.
+    # The tests look for programs where Debian installs them. Its Maven only downloads the current one.
     container:
       image: debian:12
-      options: --init
+      options: --init --shm-size=2g # Chromium and PostgreSQL outgrow Docker's 64 MB.
     strategy:
       fail-fast: false
       matrix:
@@ -37,16 +40,16 @@ jobs:
           /usr/share/postgresql-common/pgdg/apt.postgresql.org.sh -y
           apt-get install -y --no-install-recommends "postgresql-$POSTGRES" pgbouncer nginx-light \
             chromium chromium-driver python3 python3-psycopg prometheus strace procps \
-            openjdk-17-jre-headless libatomic1 maven make
+            libatomic1 maven make
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: .github/install-maven
@@ -81,7 +84,7 @@ jobs:
     # The shards that need Docker run on the runner itself. The disk faults mount a file system.
     container:
       image: ${{ !startsWith(matrix.shard, 'docker-') && 'debian:12' || '' }}
-      options: --init --privileged
+      options: --init --privileged --shm-size=2g
     strategy:
       fail-fast: false
       matrix:
@@ -119,20 +122,20 @@ jobs:
           apt-get install -y --no-install-recommends ca-certificates curl git gnupg postgresql-common
           /usr/share/postgresql-common/pgdg/apt.postgresql.org.sh -y
           apt-get install -y --no-install-recommends postgresql-13 postgresql-15 postgresql-18 pgbouncer \
-            nginx-light chromium chromium-driver python3 python3-psycopg python3-venv prometheus strace procps \
-            e2fsprogs openjdk-17-jre-headless libatomic1 maven make
+            nginx-light chromium chromium-driver python3 python3-venv prometheus strace procps \
+            e2fsprogs libatomic1 maven make
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
           echo "POSTGRES_BIN=/usr/lib/postgresql/$POSTGRES/bin" >>"$GITHUB_ENV"
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # Some tests build an earlier release.
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
       - run: .github/install-maven
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - name: Prepare Python
@@ -140,6 +143,8 @@ jobs:
           python3 -m venv "$RUNNER_TEMP/python"
           "$RUNNER_TEMP/python/bin/pip" install -r libraries/python/tests/requirements.txt -r build/site/requirements.txt
           printf '%s\n' {INORDER,SITE}"_PYTHON=$RUNNER_TEMP/python/bin/python" >>"$GITHUB_ENV"
+          # The examples run python3, and the runner's own lacks psycopg.
+          echo "$RUNNER_TEMP/python/bin" >>"$GITHUB_PATH"
       - run: build/shard "$SHARD"
       - name: Keep the tests' output
         if: failure()
@@ -156,21 +161,22 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        python: ["3.10", "3.14"]
+        python: ["3.11", "3.15"]
     env:
       CI: "true"
     steps:
       - uses: actions/checkout@v7
         with:
+          fetch-depth: 0 # InstallIT builds the previous release.
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@v7
         with:
           python-version: ${{ matrix.python }}
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: .github/install-maven
@@ -185,7 +191,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - name: Install the linters that the runner lacks

@@ -8,6 +8,9 @@ on:
 permissions:
   contents: read
 
+# Without this, a step in a container runs with sh.
+defaults: { run: { shell: bash } }
+
 jobs:
   test:
     uses: ./.github/workflows/ci.yml
@@ -20,7 +23,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -49,14 +52,14 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@v7
         with:
-          python-version: "3.14"
-      - uses: actions/setup-node@v6
+          python-version: "3.15"
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - uses: actions/download-artifact@v8
@@ -85,13 +88,13 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
           server-id: central
-          server-username: CENTRAL_USERNAME
-          server-password: CENTRAL_PASSWORD
+          server-username-env-var: CENTRAL_USERNAME
+          server-password-env-var: CENTRAL_PASSWORD
       - run: .github/install-maven
       - run: build/prepare-release "$GITHUB_REF_NAME" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
       - name: Sign the libraries and upload them to Maven Central
@@ -122,7 +125,8 @@ jobs:
           pattern: node-*
           path: target/packages
           merge-multiple: true
-      - run: pipx run build --outdir target/packages/python libraries/python
+      - run: pipx run build --outdir ../../target/packages/python
+        working-directory: libraries/python # In the checkout's root, build is also a folder.
       - uses: pypa/gh-action-pypi-publish@release/v1
         with:
           packages-dir: target/packages/python
@@ -140,7 +144,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: build/prepare-release "$GITHUB_REF_NAME" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
@@ -153,7 +157,7 @@ jobs:
         run: |
           version=${GITHUB_REF_NAME#v}
           for name in inorder-node-{linux,darwin}-{x64,arm64} inorder-node inorder; do
-            npm view "$name@$version" version | grep -q . || npm publish "./target/packages/$name-$version.tgz"
+            [ -n "$(npm view "$name@$version" version)" ] || npm publish "./target/packages/$name-$version.tgz"
           done
 
   images:

@@ -7,6 +7,9 @@ on:
 permissions:
   contents: read
 
+# Without this, a step in a container runs with sh.
+defaults: { run: { shell: bash } }
+
 concurrency: site
 
 jobs:
@@ -17,12 +20,15 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@v7
         with:
-          python-version: "3.14"
+          python-version: "3.15"
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - run: pip install -r build/site/requirements.txt
       - run: SOURCE_URL=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_SHA make site
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: target/site
 
@@ -38,4 +44,4 @@ jobs:
       url: ${{ steps.pages.outputs.page_url }}
     steps:
       - id: pages
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
