@@ -31,8 +31,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The current node on a release's misses, unfinished replays and Kafka subscription; see the node
- * {@code branch} in src/test/released/README.md.
+ * The current node on a release's misses, skips, unfinished replays and Kafka subscriptions; see
+ * the node {@code branch} in src/test/released/README.md.
  */
 @Tag("proof")
 class ReleasedSubscriptionsTest {
@@ -43,12 +43,15 @@ class ReleasedSubscriptionsTest {
   private static final String WAITING = "last 2,waiting 1,waiting 2";
 
   private static final String MISSED = "first 2,held 2";
-  private static final String STORED = "based 2,first 1,held 1,last 1," + MISSED + "," + WAITING;
+  private static final String HANDLED = "based 2,first 1,held 1,last 1," + MISSED;
+  private static final String STORED = HANDLED + "," + WAITING;
+  private static final String RELEASED_CLUSTER = "cmVsZWFzZS0wLjUtZGF0YQ";
 
   @TempDir Path folder;
   @AutoClose private final KafkaBroker broker = KafkaBroker.begin();
   @AutoClose private final WebhookReceiver receiver = new WebhookReceiver();
   private final ScratchTopic topic = new ScratchTopic(broker, "branch.loan").create();
+  private final ScratchTopic tagged = new ScratchTopic(broker, "tagged").create();
 
   ReleasedSubscriptionsTest() throws IOException {}
 
@@ -62,14 +65,20 @@ class ReleasedSubscriptionsTest {
 
   @ParameterizedTest
   @MethodSource("releasesAndEngines")
-  void missesReplaysAndPublishingContinueAfterAnUpgrade(Release release, Engine engine)
-      throws Exception {
+  void subscriptionsContinueAfterAnUpgrade(Release release, Engine engine) throws Exception {
     var nodes = new ReleasedNodes(release, engine, folder);
     nodes.install(NODE);
     try (var node = start(nodes)) {
+      if (hasDecisions(release)) {
+        acceptTheOtherCluster(node.consumer());
+        awaitQueued(node.consumer(), "mirror");
+      }
       nodes.replayRecording(NODE, node.consumer());
       finishSubscriptions(node.consumer(), release, engine);
       if (engine == Engine.POSTGRES) {
+        if (hasDecisions(release)) {
+          finishRebuild(node.consumer(), "totals");
+        }
         Handled.takeOnly(nodes.inbox(NODE), "totals", STORED);
       }
       newTopicGetsTheReleasedRecords(node.consumer(), release.recording("kafka/records", engine));
@@ -78,7 +87,7 @@ class ReleasedSubscriptionsTest {
 
   @ParameterizedTest
   @MethodSource("releases")
-  void missesReplaysAndPublishingContinueFromABackup(Release release) throws Exception {
+  void subscriptionsContinueFromABackup(Release release) throws Exception {
     var nodes = new ReleasedNodes(release, Engine.SQLITE, folder);
     var backup = folder.resolve("backup");
     release.copy("nodes/backup", backup);
@@ -88,6 +97,11 @@ class ReleasedSubscriptionsTest {
       runCommand("resume", "--producer=" + node.producer().url(), "--consumer=" + consumer.url());
       resume(consumer, "events");
       resume(consumer, "stock");
+      if (hasDecisions(release)) {
+        resume(consumer, "tagged");
+        resume(consumer, "mail");
+        acceptTheOtherCluster(consumer);
+      }
       finishSubscriptions(consumer, release, Engine.SQLITE);
     }
   }
@@ -102,10 +116,79 @@ class ReleasedSubscriptionsTest {
       throws IOException {
     onlyWaitingEventsArePublished(consumer);
     missesAreReplayedOrAcknowledged(consumer);
-    await().until(() -> !consumer.get("/subscriptions/report").body().has("to_replay"));
-    resume(consumer, "report");
-    receiver.awaitOnly(consumer, "report", STORED);
+    if (hasDecisions(release)) {
+      ownHeadersArePublished();
+      skipsAreListedUntilTheyAreReplayed(consumer);
+      resentEventsAreNoHistory(consumer);
+      finishRebuild(consumer, "report");
+      receiver.awaitOnly(consumer, "report", STORED);
+      Handled.assertOnceInOrder(receiver.historyAt("/report"), HANDLED);
+    } else {
+      awaitQueued(consumer, "report");
+      resume(consumer, "report");
+      receiver.awaitOnly(consumer, "report", STORED);
+    }
     retriesKeepTheirIdsAndBodies(release.webhookRequests(engine));
+  }
+
+  /** Whether the fixture has skips, resends, rebuilds and remembered topics. */
+  private static boolean hasDecisions(Release release) {
+    return release.compareTo(Release.V0_5) >= 0;
+  }
+
+  /** This test's broker is not the one that the release has remembered. */
+  private void acceptTheOtherCluster(Client consumer) {
+    for (var held : Map.of("events", topic, "tagged", tagged).entrySet()) {
+      var path = "/subscriptions/%s/topics".formatted(held.getKey());
+      var status =
+          await()
+              .until(
+                  () -> consumer.get(path).body().at("/items/0"),
+                  item -> item.path("held").asBoolean());
+      assertThat(status.path("topic").asText()).isEqualTo(held.getValue().name());
+      assertThat(status.at("/remembered/cluster_id").asText()).isEqualTo(RELEASED_CLUSTER);
+      assertThat(held.getValue().records()).isEmpty();
+      operate(consumer, path + "/accept", "\"change\":\"cluster\"");
+    }
+  }
+
+  private void ownHeadersArePublished() {
+    await()
+        .untilAsserted(() ->
+            assertThat(tagged.records())
+                .map(record -> header(record, "id") + " " + header(record, "eventType"))
+                .containsExactlyInAnyOrder(
+                    "last2 loan.noted", "waiting1 loan.opened", "waiting2 loan.noted"));
+  }
+
+  /** A skipped event is not history. */
+  private void skipsAreListedUntilTheyAreReplayed(Client consumer) {
+    receiver.awaitOnly(consumer, "mail", WAITING);
+    assertThat(skips(consumer)).containsExactlyInAnyOrder("loan:first 2 anna", "loan:last 1 anna");
+
+    operate(consumer, "/subscriptions/mail/replay", "\"skipped\":true,\"flow_id\":\"loan:first\"");
+    receiver.awaitOnly(consumer, "mail", WAITING + ",first 2");
+    assertThat(receiver.historyAt("/mail")).isEmpty();
+    assertThat(skips(consumer)).containsExactly("loan:last 1 anna");
+  }
+
+  private void resentEventsAreNoHistory(Client consumer) {
+    awaitQueued(consumer, "mirror");
+    resume(consumer, "mirror");
+    receiver.awaitOnly(consumer, "mirror", WAITING + ",held 1,held 2");
+    assertThat(receiver.historyAt("/mirror")).isEmpty();
+  }
+
+  /** Only a forced resume ends a rebuild's pause. */
+  private static void finishRebuild(Client consumer, String name) {
+    awaitQueued(consumer, name);
+    var path = "/subscriptions/" + name + "/resume";
+    assertThat(consumer.post(path, OPERATOR).status()).isEqualTo(409);
+    operate(consumer, path, "\"force\":true");
+  }
+
+  private static void awaitQueued(Client consumer, String name) {
+    await().until(() -> !consumer.get("/subscriptions/" + name).body().has("to_replay"));
   }
 
   private void onlyWaitingEventsArePublished(Client consumer) {
@@ -176,6 +259,19 @@ class ReleasedSubscriptionsTest {
         .path("items")
         .valueStream()
         .map(miss -> miss.path("cause").asText() + " " + miss.path("events"))
+        .toList();
+  }
+
+  private static List<String> skips(Client consumer) {
+    return consumer
+        .get("/subscriptions/mail/skipped")
+        .body()
+        .path("items")
+        .valueStream()
+        .map(skip ->
+            "%s %s %s"
+                .formatted(
+                    skip.path("flow_id").asText(), skip.path("seq"), skip.path("actor").asText()))
         .toList();
   }
 

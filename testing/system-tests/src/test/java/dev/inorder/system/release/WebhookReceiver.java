@@ -34,6 +34,7 @@ final class WebhookReceiver implements AutoCloseable {
 
   private final HttpServer server;
   private final List<String> received = new CopyOnWriteArrayList<>();
+  private final List<String> history = new CopyOnWriteArrayList<>();
   private final Map<String, JsonNode> bodies = new ConcurrentHashMap<>();
   private volatile boolean isRepaired;
 
@@ -80,9 +81,14 @@ final class WebhookReceiver implements AutoCloseable {
   /** Waits until the subscription has sent these events and has no others left. */
   void awaitOnly(Client consumer, String subscription, String events) {
     var path = "/" + subscription;
-    await().untilAsserted(() -> assertOnceInOrder(receivedAt(path), events));
+    await().untilAsserted(() -> assertOnceInOrder(at(path, received), events));
     await().until(() -> consumer.get("/subscriptions" + path).body().path("lag").asInt(1) == 0);
-    assertOnceInOrder(receivedAt(path), events);
+    assertOnceInOrder(at(path, received), events);
+  }
+
+  /** The accepted events that were marked as history. */
+  List<String> historyAt(String path) {
+    return at(path, history);
   }
 
   /** The body of the accepted request with this path and {@code webhook-id}. */
@@ -95,8 +101,8 @@ final class WebhookReceiver implements AutoCloseable {
     server.stop(0);
   }
 
-  private List<String> receivedAt(String path) {
-    return received.stream()
+  private static List<String> at(String path, List<String> entries) {
+    return entries.stream()
         .filter(entry -> entry.startsWith(path + " "))
         .map(entry -> entry.substring(path.length() + 1))
         .toList();
@@ -116,13 +122,17 @@ final class WebhookReceiver implements AutoCloseable {
       }
       var json = new ObjectMapper().readTree(new String(body, UTF_8));
       bodies.put(exchange.getRequestURI().getPath() + " " + headers.getFirst("webhook-id"), json);
-      received.add(
+      var entry =
           "%s %s%s %s"
               .formatted(
                   exchange.getRequestURI().getPath(),
                   json.path("source").asText().equals(Release.SECOND_SOURCE) ? "2nd-" : "",
                   json.at("/event/flow_id").asText().replaceFirst(".*:", ""),
-                  json.at("/event/seq")));
+                  json.at("/event/seq"));
+      if (json.path("is_history").asBoolean()) {
+        history.add(entry);
+      }
+      received.add(entry);
       exchange.sendResponseHeaders(204, -1);
     }
   }
