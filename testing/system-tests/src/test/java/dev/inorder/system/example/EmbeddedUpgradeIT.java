@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.kit.service.Version;
 import dev.inorder.system.example.Shop.Part;
-import dev.inorder.system.release.Release;
-import dev.inorder.system.release.ReleaseBuild;
+import dev.inorder.system.release.Build;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +20,10 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Moves the example's Spring applications between releases, while orders arrive. */
+/**
+ * Moves the example's Spring applications between the previous release and this build, while orders
+ * arrive.
+ */
 @Tag("proof")
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
 @ExtendWith(NeedsExamples.class)
@@ -39,20 +41,19 @@ class EmbeddedUpgradeIT {
   void releasedReplicaWorksBesideACurrentOneUntilItIsReplaced() throws Exception {
     try (var shop = new Shop(folder);
         var customers = new Customers(shop)) {
-      shop.useOnce(Part.STOCK_SERVICE, withLibrariesOf(Release.V0_3, "stock-service"));
+      shop.useOnce(Part.STOCK_SERVICE, withPreviousLibraries("stock-service"));
       shop.startAll();
-      var version = "SELECT version FROM inbox.identity";
-      assertThat(shop.tables(Part.STOCK_DB).rows(version)).containsExactly("16");
+      assertThat(version(shop)).isNotEqualTo(Version.CURRENT);
 
       customers.submit(plan.subList(0, 100));
       shop.addReplica(Part.STOCK_SERVICE);
-      assertThat(shop.tables(Part.STOCK_DB).rows(version)).doesNotContain("16");
       customers.submit(plan.subList(100, 200));
       customers.awaitAll();
       shop.awaitDrained();
       customers.submit(plan.subList(200, 300));
       customers.awaitFirst(220);
       shop.replaceEarlierReplica(Part.STOCK_SERVICE);
+      assertThat(version(shop)).isEqualTo(Version.CURRENT);
 
       assertEveryOrderIsHandledOnce(shop, customers);
     }
@@ -63,7 +64,7 @@ class EmbeddedUpgradeIT {
   void releasedReplicaServesTheEventsOfThePlainAppend() throws Exception {
     try (var shop = new Shop(folder);
         var customers = new Customers(shop)) {
-      shop.useOnce(Part.STOCK_SERVICE, withLibrariesOf(Release.latest(), "stock-service"));
+      shop.useOnce(Part.STOCK_SERVICE, withPreviousLibraries("stock-service"));
       shop.startAll();
       shop.addReplica(Part.STOCK_SERVICE);
       var stock = shop.database(Part.STOCK_DB);
@@ -87,7 +88,7 @@ class EmbeddedUpgradeIT {
   void applicationsAreUpgradedRolledBackAndUpgradedAgain() throws Exception {
     Map<Part, Path> released = new HashMap<>();
     for (var application : APPLICATIONS.entrySet()) {
-      released.put(application.getKey(), withLibrariesOf(Release.latest(), application.getValue()));
+      released.put(application.getKey(), withPreviousLibraries(application.getValue()));
     }
     try (var shop = new Shop(folder);
         var customers = new Customers(shop)) {
@@ -102,14 +103,20 @@ class EmbeddedUpgradeIT {
         APPLICATIONS.keySet().forEach(shop::kill);
         jars.forEach(shop::useOnce);
         shop.start(APPLICATIONS.keySet());
-        var health = shop.consumer(Part.STOCK_SERVICE).get("/health/live").body();
-        assertThat(health.path("version").asText().equals(Version.CURRENT))
-            .isEqualTo(jars.isEmpty());
+        assertThat(version(shop).equals(Version.CURRENT)).isEqualTo(jars.isEmpty());
       }
       customers.submit(plan.subList(submitted, plan.size()));
 
       assertEveryOrderIsHandledOnce(shop, customers);
     }
+  }
+
+  private static String version(Shop shop) {
+    return shop.consumer(Part.STOCK_SERVICE)
+        .get("/health/live")
+        .body()
+        .required("version")
+        .asText();
   }
 
   private void assertEveryOrderIsHandledOnce(Shop shop, Customers customers) throws Exception {
@@ -122,7 +129,7 @@ class EmbeddedUpgradeIT {
   }
 
   /** The libraries keep their current file names, which the jar's index lists. */
-  private Path withLibrariesOf(Release release, String application) throws Exception {
+  private Path withPreviousLibraries(String application) throws Exception {
     var copy = Files.copy(Shop.jar(application), folder.resolve(application + "-released.jar"));
     try (var jar = FileSystems.newFileSystem(copy, Map.of("compressionMethod", "STORED"));
         var libraries = Files.list(jar.getPath("BOOT-INF/lib"))) {
@@ -131,7 +138,7 @@ class EmbeddedUpgradeIT {
       for (var inside : own) {
         Files.delete(inside);
         var artifact = inside.getFileName().toString().replace(CURRENT_JAR, "");
-        for (var built : builtJars(release, artifact)) {
+        for (var built : previousJars(artifact)) {
           Files.copy(built, inside);
         }
       }
@@ -140,10 +147,10 @@ class EmbeddedUpgradeIT {
   }
 
   /** There is none if the artifact is newer than the release. */
-  private static List<Path> builtJars(Release release, String artifact) throws Exception {
+  private static List<Path> previousJars(String artifact) throws Exception {
     var name = ".*/target/" + artifact + "-[0-9.]+(-SNAPSHOT)?[.]jar";
     try (var found =
-        Files.find(ReleaseBuild.of(release), 4, (file, ignored) -> file.toString().matches(name))) {
+        Files.find(Build.PREVIOUS.home(), 4, (file, ignored) -> file.toString().matches(name))) {
       return found.toList();
     }
   }

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
  */
 public final class Judge {
   /**
-   * The attempt counts up, {@code resume} commits anew, and the predecessor has its own check.
-   * Release 0.4 sends none of the last three.
+   * The attempt counts up, {@code resume} commits anew, and the predecessor has its own check. A
+   * later replay or resend can change the last three.
    */
   private static final Pattern CONTEXT =
       Pattern.compile(

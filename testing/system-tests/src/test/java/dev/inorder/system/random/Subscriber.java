@@ -46,7 +46,7 @@ record Subscriber(Stage stage, Inbox inbox, String name, Predicate<Event> wants)
     return judge().ofTable(rows);
   }
 
-  /** The events of the first flows whose state is shown wrongly. Release 0.4 shows no states. */
+  /** The events of the first flows whose state is shown wrongly. */
   List<String> misshown() throws Exception {
     var flows = inbox.get("/projection?with=subscriptions&limit=100&").required("items");
     Map<String, Set<Long>> handled =

@@ -61,7 +61,7 @@ public final class ReleaseBuild {
     return home;
   }
 
-  /** The variable that may name a built checkout, such as {@code INORDER_RELEASE_HOME_0_4}. */
+  /** The variable that may name a built checkout, such as {@code INORDER_RELEASE_HOME_0_5}. */
   private static String existingBuild(Release release) {
     return "INORDER_RELEASE_HOME_" + release.number().replace('.', '_');
   }

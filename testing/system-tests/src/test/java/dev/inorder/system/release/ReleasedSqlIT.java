@@ -32,7 +32,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The schema scripts, grants, SQL calls and client jars of releases, on the current schema. */
+/**
+ * The releases' schema scripts and grants, and the previous release's library, on the current
+ * schema.
+ */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
 @Processes({})
 @Tag("proof")
@@ -96,8 +99,10 @@ class ReleasedSqlIT extends StackTest {
     if (release.compareTo(Release.V0_3) >= 0) {
       subscribeAndErase(as("app", database));
     }
-    addTimeout(release);
-    runReleasedClient(release, as("app", database));
+    if (release == Release.latest()) {
+      addTimeout(release);
+      runReleasedClient(release, as("app", database));
+    }
   }
 
   @Test
@@ -165,7 +170,7 @@ class ReleasedSqlIT extends StackTest {
     assertThat(describe(upgraded)).containsExactlyInAnyOrderElementsOf(describe(created));
   }
 
-  /** The library of 0.2 would refuse the key, if it were shown it. */
+  /** The library must be able to read a definition that has one. */
   private void addTimeout(Release release) throws IOException {
     var timed =
         Files.readString(release.file("flows/order.yaml"))
@@ -248,7 +253,7 @@ class ReleasedSqlIT extends StackTest {
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 releasedClassPath(release),
-                Release.V0_2.file("ReleasedClient.java").toString(),
+                release.file("ReleasedClient.java").toString(),
                 app,
                 producer().url().toString(),
                 consumer().url().toString())

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("proof")
 class RollbackIT {
-  private static final String FLOWS = Release.V0_3.file("flows").toString();
+  private static final String FLOWS = Release.latest().file("flows").toString();
   private static final String SECOND = Release.SECOND_SOURCE;
 
   @TempDir Path folder;

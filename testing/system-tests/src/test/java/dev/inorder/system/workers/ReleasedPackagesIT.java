@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.system.StackTest;
+import dev.inorder.system.release.Build;
 import dev.inorder.system.release.Release;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,9 +20,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The Python and TypeScript packages of releases; see src/test/released/README.md. */
+/**
+ * The previous release's Python and TypeScript packages, and the current ones on the releases'
+ * grants and records; see src/test/released/README.md.
+ */
 @Tag("proof")
 @ExtendWith(Packages.class)
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
@@ -33,12 +38,19 @@ class ReleasedPackagesIT {
 
   enum Language {
     PYTHON(
-        "\"$PYTHON\" -m pip install --quiet --no-index --no-deps --target . \"$ARCHIVES\"/*.whl",
+        """
+        cp -R "$RELEASE/libraries/python" sources
+        "$PYTHON" -m pip install --quiet --no-index --no-deps --no-build-isolation --target . ./sources
+        """,
         "\"$PYTHON\" %s.py",
         "webhooks/python.db",
         "webhooks/python.sql"),
     TYPESCRIPT(
-        "echo {} > package.json; npm install --no-audit --no-fund --loglevel=error \"$ARCHIVES\"/*.tgz",
+        """
+        mkdir -p sources/libraries; cp "$RELEASE/LICENSE" sources; cp -R "$RELEASE/libraries/typescript" sources/libraries
+        (cd sources/libraries/typescript; npm ci --prefer-offline --no-audit --no-fund --loglevel=error; npm pack --silent --pack-destination ../..)
+        echo {} > package.json; npm install --prefer-offline --no-audit --no-fund --loglevel=error ./sources/*.tgz
+        """,
         "node %s.mjs",
         "webhooks/typescript",
         "webhooks/typescript.sql");
@@ -62,20 +74,34 @@ class ReleasedPackagesIT {
   }
 
   @ParameterizedTest
+  @EnumSource
+  void previousPackageAppendsAndHandles(Language language) throws IOException {
+    Packages.run(folder, language.install, Map.of("RELEASE", Build.PREVIOUS.home().toString()));
+
+    runApplication(folder, language, Release.latest());
+  }
+
+  @ParameterizedTest
   @MethodSource("packages")
-  void releasedPackageAppendsAndHandlesWithOnlyTheReleasedGrants(Release release, Language language)
+  void currentPackageAppendsAndHandlesWithOnlyTheReleasedGrants(Release release, Language language)
       throws IOException {
-    var archives = Map.of("ARCHIVES", release.file("packages").toString());
-    Packages.run(folder, language.install + "; cp \"$ARCHIVES\"/application.* .", archives);
+    runApplication(Packages.folder(), language, release);
+  }
+
+  /** Runs the previous release's application in a folder that has a package. */
+  private void runApplication(Path installed, Language language, Release ofGrants)
+      throws IOException {
+    var sources = Map.of("SOURCES", Release.latest().file("packages").toString());
+    Packages.run(installed, "cp \"$SOURCES\"/application.* .", sources);
     try (var node = new ApplicationNode(folder)) {
-      node.server.query(REVOKE + Files.readString(release.file("packages/grants.sql")));
+      node.server.query(REVOKE + Files.readString(ofGrants.file("packages/grants.sql")));
       var script = language.run.formatted("application") + " \"$DATABASE\" \"$PRODUCER\"";
       var urls =
           Map.of(
               "DATABASE", withoutJdbc(node.appUrl),
               "PRODUCER", node.app.producer().url().toString());
 
-      assertThat(Packages.run(folder, script, urls).lines())
+      assertThat(Packages.run(installed, script, urls).lines())
           .filteredOn(line -> line.startsWith("> "))
           .containsExactly(
               "> appended 1",
