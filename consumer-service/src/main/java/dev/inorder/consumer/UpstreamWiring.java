@@ -20,7 +20,6 @@ import dev.inorder.kit.operations.Gauges;
 import dev.inorder.kit.operations.LogMembers;
 import dev.inorder.kit.operations.Tally;
 import dev.inorder.kit.service.Memo;
-import dev.inorder.kit.service.OldPeer;
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.types.FlowTypes;
@@ -232,8 +231,6 @@ final class UpstreamWiring implements AutoCloseable {
               name);
       case UpstreamEvent.TypeUnknown(var type) ->
           log.warn("upstream {} has no flow type {}; check the spelling in its types", name, type);
-      case UpstreamEvent.TooOld(var feature) ->
-          shared.kit().on(new OldPeer("upstream " + name, feature));
       case UpstreamEvent.FlowParked(var flow) ->
           LogMembers.of(log.atWarn(), flow.flow().value())
               .log(

@@ -52,9 +52,6 @@ record CommitNotifier(
   void heard(ProgressStore.StoredProgress kept) {
     telemetry.on(kept);
     backlog.comeBack(kept.lostEvents());
-    if (kept.isCapabilityChanged()) {
-      dispatch.capabilityChanged();
-    }
     if (!kept.lost().isEmpty()) {
       dispatch.sendAgain(kept.lost());
     }

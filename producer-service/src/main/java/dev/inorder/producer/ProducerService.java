@@ -41,7 +41,6 @@ import dev.inorder.producer.model.Reader;
 import dev.inorder.producer.recovery.InterventionRoutes;
 import dev.inorder.producer.recovery.OutboxInterventionStore;
 import dev.inorder.producer.relay.Dispatch;
-import dev.inorder.producer.relay.OldPeerCheck;
 import dev.inorder.producer.relay.Outbox;
 import dev.inorder.producer.relay.OutboxRoutes;
 import dev.inorder.producer.relay.PairingRoutes;
@@ -50,7 +49,6 @@ import dev.inorder.producer.relay.ProgressRoutes;
 import dev.inorder.producer.relay.ProgressStore;
 import dev.inorder.producer.relay.RelayRoutes;
 import dev.inorder.producer.relay.SqlOutbox;
-import dev.inorder.producer.relay.UpgradeHold;
 import dev.inorder.producer.store.SqlOutboxArchive;
 import dev.inorder.producer.store.VoidedTable;
 import dev.inorder.producer.watch.FlowWatches;
@@ -150,8 +148,7 @@ public final class ProducerService implements AutoCloseable {
               new ReaderCopyStore(database),
               engine.sharedClock(),
               mode::readersChanged,
-              telemetry::rewound,
-              kit::on);
+              telemetry::rewound);
       feed =
           new FeedRoutes(
               new FetchHandler(
@@ -228,21 +225,18 @@ public final class ProducerService implements AutoCloseable {
     var source = new SourceId(database.identity());
     var pairing = new PairingRoutes(new PairingStore(database, sharedClock), source);
     var ledger = new ProgressStore(database);
-    var oldPeers = new OldPeerCheck(ledger, recovery, kit::on);
 
     var interventions = new OutboxInterventionStore(database, clock, notifier::released);
     var ofRelay =
         Route.join(
             new RelayRoutes(
                     dispatch,
-                    new UpgradeHold(dispatch, ledger::acceptsDeletions),
                     entries -> VoidedTable.find(database, entries),
                     recovery,
                     source,
                     notifier::reported)
                 .routes(pairing),
-            new ProgressRoutes(ledger, recovery, source, clock, notifier::heard, oldPeers)
-                .routes(pairing),
+            new ProgressRoutes(ledger, recovery, source, clock, notifier::heard).routes(pairing),
             pairing.routes());
     return Route.join(
         ofRelay.stream().map(mode::serve).toList(),

@@ -8,8 +8,6 @@ import dev.inorder.relay.delivery.BatchDeliverer;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.Outbox.Report;
 import dev.inorder.relay.delivery.RelayEvent.Peer;
-import dev.inorder.relay.progress.HttpProgressFeed;
-import dev.inorder.relay.progress.ProgressFeed.Changes;
 import dev.inorder.relay.transport.http.HttpInbox;
 import dev.inorder.relay.transport.http.HttpOutbox;
 import dev.inorder.relay.transport.http.HttpOutbox.Fence;
@@ -26,12 +24,10 @@ final class OneRound {
 
   private final HttpOutbox outbox;
   private final BatchDeliverer deliverer;
-  private final HttpProgressFeed feed;
 
   OneRound(RelaySettings settings) {
     Fence fence = new HttpPairing(settings.producer(), settings.consumer())::consumerOnceDecided;
     this.outbox = new HttpOutbox(settings.producer(), fence);
-    this.feed = new HttpProgressFeed(settings.producer(), settings.consumer(), fence);
     this.deliverer =
         new BatchDeliverer(new HttpInbox(settings.consumer(), fence), System::nanoTime);
   }
@@ -52,28 +48,7 @@ final class OneRound {
     }
   }
 
-  /** With no relay running, the producer learns the consumer's capabilities only from here. */
   private Result deliverNext() {
-    var result = claimAndDeliver();
-    if (result.word() != RoundResult.IDLE || !feed.holdsTypedEvents()) {
-      return result;
-    }
-    var since = feed.position();
-    Changes changes;
-    try {
-      changes = feed.changes(since, Duration.ZERO);
-    } catch (PeerFailed e) {
-      return new Result(RoundResult.UNREACHABLE, List.of(failure(Peer.CONSUMER, e)));
-    }
-    feed.keep(since, changes);
-    return feed.holdsTypedEvents()
-        ? new Result(
-            RoundResult.IDLE,
-            List.of("typed events are held: upgrade the consumer to release 0.2 or newer"))
-        : claimAndDeliver();
-  }
-
-  private Result claimAndDeliver() {
     var claim = outbox.claim(1, Duration.ZERO);
     return claim.events().stream()
         .findFirst()

@@ -7,6 +7,7 @@ import dev.inorder.event.Kind;
 import dev.inorder.event.Payload;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.ClaimedEvent.Origin;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -18,6 +19,19 @@ public final class Events {
   /** The first {@code n} steps of flow A, as the producer would have written them. */
   public static List<ClaimedEvent> claimed(int n) {
     return IntStream.rangeClosed(1, n).mapToObj(seq -> step("A", seq)).toList();
+  }
+
+  public static ClaimedEvent withTimes(
+      ClaimedEvent event, Optional<Instant> committedAt, Optional<Instant> conflictsBefore) {
+    return new ClaimedEvent(
+        event.eventId(),
+        event.flowId(),
+        event.digest(),
+        event.body(),
+        event.trace(),
+        committedAt,
+        conflictsBefore,
+        event.origin());
   }
 
   /** The first steps of {@code n} flows, F1, F2 and so on. */

@@ -151,38 +151,6 @@ class RelayCommandTest {
     assertThat(out.toString(UTF_8)).contains("--event-id").contains(words.toList());
   }
 
-  @Test
-  void heldTypedEventsAreDeliveredAfterForwardingTheCapability() {
-    var progress = "{\"next\":\"\",\"capabilities\":[\"typed_events\"]}";
-    outbox.waiting.clear();
-    ScriptedServer.Script holding =
-        asked -> {
-          if (asked.body().equals(progress)) {
-            outbox.waiting.add(B1);
-          }
-          return asked.path().startsWith("/progress")
-              ? Answer.json(
-                  200,
-                  "{\"position\":\"\",\"holds_typed_events\":%s}"
-                      .formatted(outbox.waiting.isEmpty()))
-              : outbox.answer(asked);
-        };
-    try (var producer = new ScriptedServer(holding)) {
-      run(producer, ignored -> Answer.problem(503, "{}"), "--once");
-      run(producer, ignored -> Answer.json(200, "{\"next\":\"\"}"), "--once");
-      run(
-          producer,
-          asked ->
-              asked.path().startsWith("/progress")
-                  ? Answer.json(200, progress)
-                  : results("accepted", B1),
-          "--once");
-    }
-    assertThat(out.toString(UTF_8).lines()).containsExactly("unreachable", "idle", "accepted");
-    assertThat(err.toString(UTF_8))
-        .contains("request to the consumer failed", "typed events are held");
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"paired", "refused"})
   void oneRoundWaitsForThePairingAndDeliversOnlyToThePairedConsumer(String decision) {

@@ -145,6 +145,7 @@ public final class ConsumerJson {
     page.latest().ifPresent(mark -> body.put("mark", mark.toString()));
 
     body.put("next", page.next()).put("from_start", page.isFromStart());
+    // A producer of release 0.5 holds back events without these, and a relay refuses the consumer.
     body.putArray("capabilities").add("typed_events").add("deletion");
     return body;
   }

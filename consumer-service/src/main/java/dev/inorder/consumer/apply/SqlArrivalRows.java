@@ -55,8 +55,8 @@ public final class SqlArrivalRows {
         WHERE projection.last_seq < excluded.last_seq
         RETURNING 1
       ), applied AS (
-        INSERT INTO effect (event_id, flow_id, seq, kind, held, moved_to, at, may_follow_restore)
-        SELECT {1 text}, {2 text}, {3 bigint}, {7 text}, {8 bigint}, {9 text}, ?17, NULL
+        INSERT INTO effect (event_id, flow_id, seq, kind, held, moved_to, at)
+        SELECT {1 text}, {2 text}, {3 bigint}, {7 text}, {8 bigint}, {9 text}, ?17
         WHERE (SELECT %s FROM moved HAVING count(*) = ?18) IS NOT NULL
         RETURNING position
       )

@@ -113,8 +113,8 @@ public final class BookmarkStore {
 
   /**
    * Whether the recorded restore already covers every effect since a lost change of kinds. It does
-   * not if release 0.3, which records no restores, applied events first: the record then takes
-   * those for part of the backup.
+   * not if the backup predates the recording of restores, and its own release applied events before
+   * the upgrade: the record then takes those for part of the backup.
    */
   private boolean isRestoreRecordedBefore(long change) {
     var own = database.incarnation();

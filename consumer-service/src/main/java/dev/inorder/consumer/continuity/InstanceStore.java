@@ -66,11 +66,9 @@ public final class InstanceStore {
   }
 
   /** Records a restore if the bookmark that a page has brought reveals one. */
-  public void check(Optional<String> bookmark, long pages, long change) {
-    if (bookmark.isPresent()) {
-      bookmarks.check(bookmark.get(), pages, change);
-      checkedInstance = instance;
-    }
+  public void check(String bookmark, long pages, long change) {
+    bookmarks.check(bookmark, pages, change);
+    checkedInstance = instance;
   }
 
   /** The name is read from a file, because {@code InetAddress} may wait for DNS. */

@@ -52,9 +52,9 @@ public record KnownSourceStore(Database first) {
   }
 
   /**
-   * The first database went back to before its upgrade to release 0.4, and the source did not.
-   * Release 0.3 may since have run the old subscriptions, and so skipped kinds that were added
-   * after the backup.
+   * The first database went back to before the migration that added this table, and the source did
+   * not. The release of that backup may since have run the old subscriptions, and so skipped kinds
+   * that were added after it.
    */
   private void recordRollback() {
     if (RestoredTypeTable.addRollback(first, "before the upgrade")) {

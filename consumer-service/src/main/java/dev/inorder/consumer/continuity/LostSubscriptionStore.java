@@ -5,7 +5,6 @@ import dev.inorder.consumer.store.SourceTable;
 import dev.inorder.kit.service.Elapsed;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
-import dev.inorder.storage.Sql;
 import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.List;
@@ -21,28 +20,16 @@ import org.slf4j.LoggerFactory;
 public record LostSubscriptionStore(Database first, Database source, Instant now, LateReturn late) {
   private static final Logger LOG = LoggerFactory.getLogger(LostSubscriptionStore.class);
 
-  /**
-   * Release 0.3 deletes the queue of any subscription that is not defined. Only PostgreSQL can have
-   * such a replica running, and keeps what it deletes in {@code purged_queue}.
-   */
-  private static final String FEEDS_AND_PURGED =
-      """
-      (SELECT subscription, position, subscription_name, named_at FROM subscription_feed
-      UNION ALL SELECT subscription, position, subscription_name, named_at FROM purged_queue) AS feed\
-      """;
-
-  private static final Sql QUEUES =
-      Sql.on(
-          "SELECT subscription, coalesce(max(subscription_name), ''), min(named_at) FROM %s GROUP BY subscription",
-          "subscription_feed", FEEDS_AND_PURGED);
+  private static final String QUEUES =
+      "SELECT subscription, coalesce(subscription_name, ''), named_at FROM subscription_feed";
 
   private static final String DEFINED = "SELECT id FROM subscription";
   private static final String IS_DELETED = "SELECT 1 FROM deleted_subscription WHERE id = ?";
 
   /**
    * Whether a subscription of this name exists. If not, the loss is kept until one is created. A
-   * row without a creation time does not count: release 0.3 wrote it, and may have created the lost
-   * subscription again without its misses.
+   * row without a creation time predates the recording of misses, and does not count: it may be the
+   * lost subscription, created again without them.
    */
   private static final String HAS_NAME =
       "SELECT 1 FROM subscription WHERE name = ? AND created_at IS NOT NULL";
@@ -50,24 +37,21 @@ public record LostSubscriptionStore(Database first, Database source, Instant now
   private static final String RETURNED =
       "SELECT id FROM subscription WHERE name = ? AND (created_at >= ? OR created_at IS NULL)";
 
-  private static final Sql FINISHED =
-      Sql.on(
-          """
-          SELECT min(position) FROM (
-            SELECT position FROM %s WHERE subscription = ?1
-            UNION ALL SELECT position - 1 FROM subscription_event WHERE subscription = ?1
-            UNION ALL SELECT effect.position - 1 FROM subscription_miss AS miss
-              JOIN effect ON effect.flow_id = miss.flow_id AND effect.seq = miss.last_seq WHERE subscription = ?1
-          ) AS unfinished\
-          """,
-          "subscription_feed", FEEDS_AND_PURGED);
+  private static final String FINISHED =
+      """
+      SELECT min(position) FROM (
+        SELECT position FROM subscription_feed WHERE subscription = ?1
+        UNION ALL SELECT position - 1 FROM subscription_event WHERE subscription = ?1
+        UNION ALL SELECT effect.position - 1 FROM subscription_miss AS miss
+          JOIN effect ON effect.flow_id = miss.flow_id AND effect.seq = miss.last_seq WHERE subscription = ?1
+      ) AS unfinished\
+      """;
 
   /**
    * A subscription that is neither defined nor deleted.
    *
-   * @param name empty for a temporary one, and for a queue that release 0.3 wrote
-   * @param existedAt a time between the backup and its restore, in milliseconds; 0 for a queue from
-   *     before the upgrade
+   * @param name empty for a temporary one, and for a queue that predates the recording of misses
+   * @param existedAt a time between the backup and its restore, in milliseconds; 0 for such a queue
    * @param isOld whether it comes from {@code lost_subscription} instead of a remaining queue
    */
   public record Loss(long id, String name, long existedAt, boolean isOld) {}
@@ -87,9 +71,7 @@ public record LostSubscriptionStore(Database first, Database source, Instant now
   public List<Loss> find() {
     var queues =
         source.read(view ->
-            view.list(
-                QUEUES.in(view),
-                row -> new Loss(row.integer(1), row.text(2), row.integer(3), false)));
+            view.list(QUEUES, row -> new Loss(row.integer(1), row.text(2), row.integer(3), false)));
     var names = source.read(LostSubscriptionTable::awaited);
     return first.read(view -> {
       var defined = view.list(DEFINED, row -> row.integer(1));
@@ -137,8 +119,8 @@ public record LostSubscriptionStore(Database first, Database source, Instant now
   }
 
   /**
-   * Release 0.3 kept no record of a deletion, so its queue counts as lost only if a restore is
-   * known.
+   * A queue without a time predates the record of deletions, so it counts as lost only if a restore
+   * is known.
    */
   private boolean isLost(Snapshot view, Loss queue) {
     return !view.exists(IS_DELETED, queue.id)
@@ -152,8 +134,7 @@ public record LostSubscriptionStore(Database first, Database source, Instant now
   }
 
   private static Optional<Long> position(Snapshot source, Loss loss) {
-    var finished =
-        source.one(FINISHED.in(source), row -> row.optionalText(1).map(Long::valueOf), loss.id);
+    var finished = source.one(FINISHED, row -> row.optionalText(1).map(Long::valueOf), loss.id);
     return finished.isPresent() || loss.existedAt == 0
         ? finished
         : Optional.of(EffectTable.positionAt(source, loss.existedAt));

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * that the backup lacked, so skipping it must count as a miss.
  *
  * <p>Every restore has a row for the type {@code @built-in}. Its time is 0 if a queue already had
- * the restore's incarnation at the upgrade to release 0.4.
+ * the restore's incarnation when a migration added this table.
  */
 public final class RestoredTypeTable {
   private static final Logger LOG = LoggerFactory.getLogger(RestoredTypeTable.class);
@@ -36,15 +36,11 @@ public final class RestoredTypeTable {
           """,
           "unixepoch() * 1000", "subscription_now()");
 
-  private static final Sql LAST_OF_BACKUP =
-      Sql.on(
-          "SELECT position FROM effect%s ORDER BY position DESC LIMIT 1",
-          "", " WHERE may_follow_restore IS NOT TRUE");
+  private static final String LAST_OF_BACKUP =
+      "SELECT position FROM effect ORDER BY position DESC LIMIT 1";
   private static final String HAS = "SELECT 1 FROM restored_type WHERE type = ?";
   private static final String IS_KNOWN =
       "SELECT 1 FROM restored_type WHERE type = '@built-in' AND incarnation = ?";
-  private static final String HAS_RUN_SINCE_UPGRADE =
-      "SELECT 1 FROM subscription_feed WHERE incarnation = ?1 AND coalesce(upgraded_in, '') <> ?1";
   private static final String COVERS = IS_KNOWN + " AND at > 0 AND position <= ?";
 
   /**
@@ -76,11 +72,11 @@ public final class RestoredTypeTable {
     BooleanSupplier isCopy = () -> !database.incarnation().equals(database.identity());
     database.onReconnect(tx -> {
       if (isCopy.getAsBoolean()) {
-        addRestore(tx, database.incarnation());
+        add(tx, database.incarnation());
       }
     });
     if (isCopy.getAsBoolean()) {
-      database.writeReadCommitted(tx -> addRestore(tx, database.incarnation()));
+      database.writeReadCommitted(tx -> add(tx, database.incarnation()));
     }
   }
 
@@ -148,25 +144,11 @@ public final class RestoredTypeTable {
     return firstPosition(view, id, settledAt, Long.MAX_VALUE, Long.MAX_VALUE);
   }
 
-  /**
-   * Only release 0.3 runs subscriptions before the restore is recorded. It may have skipped events
-   * without recording a miss, so that also counts as a rollback, which raises an alert.
-   */
-  private static boolean addRestore(Transaction tx, String incarnation) {
-    boolean isNew = add(tx, incarnation);
-    if (isNew && tx.exists(HAS_RUN_SINCE_UPGRADE, incarnation)) {
-      add(tx, ROLLBACK + incarnation);
-      LOG.warn(
-          "a replica of release 0.3 has run subscriptions in an inbox that counts as restored; replay any kind that the backup lacked");
-    }
-    return isNew;
-  }
-
   private static boolean add(Transaction tx, String key) {
     if (tx.exists(IS_KNOWN, key)) {
       return false;
     }
-    long position = tx.find(LAST_OF_BACKUP.in(tx), row -> row.integer(1)).orElse(0L);
+    long position = tx.find(LAST_OF_BACKUP, row -> row.integer(1)).orElse(0L);
     return tx.change(ADD.in(tx), key, position) > 0;
   }
 

@@ -110,8 +110,9 @@ public record SqlProgressPositions(Database database, Supplier<String> incarnati
   }
 
   /**
-   * Translates a progress position that release 0.1 gave on PostgreSQL, where it went by
-   * transaction IDs. Otherwise the first request after an upgrade would restart the feed.
+   * Translates a progress position that a producer has stored in the first format on PostgreSQL,
+   * which went by transaction IDs. Otherwise the first request after an upgrade would restart the
+   * feed.
    */
   static final class SqlReleasedCursor {
     private static final Pattern TEXT =

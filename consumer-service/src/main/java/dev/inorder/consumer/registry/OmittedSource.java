@@ -121,7 +121,8 @@ record OmittedSource(List<String> others, Request request, Route.Endpoint endpoi
                 SourceRoutes.SOURCE,
                 "is required, because this consumer has several sources; add " + choices)
             .problem();
-    // Released commands recognize a consumer by the member items in the response to GET /inbox.
+    // The commands of release 0.5 recognise a consumer by the member items in the response to GET
+    // /inbox.
     others.forEach(problem.members().putArray("items")::add);
     return new RequestRejected(problem);
   }

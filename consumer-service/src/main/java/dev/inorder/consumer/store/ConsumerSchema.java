@@ -35,7 +35,8 @@ public final class ConsumerSchema {
               "sqlite/019-replayed-history.sql",
               "sqlite/020-replay-control.sql",
               "sqlite/021-topics.sql",
-              "sqlite/022-many-failures.sql"));
+              "sqlite/022-many-failures.sql",
+              "sqlite/023-previous-release.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -66,7 +67,8 @@ public final class ConsumerSchema {
               "postgres/022-replayed-history.sql",
               "postgres/023-replay-control.sql",
               "postgres/024-topics.sql",
-              "postgres/025-many-failures.sql"),
+              "postgres/025-many-failures.sql",
+              "postgres/026-previous-release.sql"),
           List.of(
               "position_raise",
               "position_refresh",
@@ -98,7 +100,6 @@ public final class ConsumerSchema {
               "subscription_create",
               "subscription_claim",
               "subscription_delete",
-              "subscription_purge",
               "subscription_guard",
               "subscribe",
               "take",

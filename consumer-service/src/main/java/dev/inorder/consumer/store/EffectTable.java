@@ -27,8 +27,8 @@ public final class EffectTable {
           """,
           """
           WITH changed AS (
-            INSERT INTO effect (event_id, flow_id, seq, kind, held, at, moved_to, may_follow_restore)
-            SELECT *, NULL FROM unnest(
+            INSERT INTO effect (event_id, flow_id, seq, kind, held, at, moved_to)
+            SELECT * FROM unnest(
               ?1::text[], ?2::text[], ?3::bigint[], ?4::text[], ?5::bigint[], ?6::bigint[], ?7::text[])
             RETURNING 1
           )\

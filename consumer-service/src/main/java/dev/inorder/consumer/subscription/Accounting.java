@@ -31,34 +31,17 @@ record Accounting(
     var plans = sources.stream().map(source -> source.plan(replay, deadline)).toList();
     var total = plans.stream().reduce(Replay.Plan.NOTHING, Replay.Plan::plus);
     if (!request.isDryRun() && !total.isEmpty()) {
-      // A refusal at a later source would come after the earlier ones have queued their events.
-      if (replay.hasNewFilter()
-          && plans.stream().filter(plan -> !plan.isEmpty()).count() > 1
-          && subscriptions.store().olderReplica().isPresent()) {
-        subscriptions.store().requireReplayFilters();
-      }
       var events =
           (total.isComplete() ? "" : "at least ") + total.events() + " " + replay.describe();
       audit("replay", events, request);
       for (int i = 0; i < sources.size(); i++) {
         if (!plans.get(i).isEmpty()
-            && !subscriptions.announce(start(sources.get(i), replay, plans.get(i)))) {
+            && !subscriptions.announce(sources.get(i).start(replay, plans.get(i)))) {
           return Optional.empty();
         }
       }
     }
     return Optional.of(total);
-  }
-
-  /** Storing a newer filter rules out a rollback to release 0.4, so a small replay avoids it. */
-  private boolean start(AccountingStore source, Replay replay, Replay.Plan plan) {
-    if (replay.hasNewFilter()) {
-      if (source.queueAtOnce(replay)) {
-        return true;
-      }
-      subscriptions.store().requireReplayFilters();
-    }
-    return source.start(replay, plan);
   }
 
   /** Ends the queueing in every source, and then takes back as many events as time allows. */

@@ -104,12 +104,6 @@ public record AccountingRoutes(Subscriptions subscriptions) {
     if (replay.mayOmitLatest(subscription)) {
       warnings.addAll(subscriptions.topics().partialReplayWarnings(subscription, replay.kinds()));
     }
-    var olderReplica = subscriptions.store().olderReplica();
-    if (olderReplica.isPresent()) {
-      warnings.add(
-          "The database is also used by %s. If that queues part of the replay, handlers cannot tell those events from new ones, and a cancellation leaves them in the queue. Replace it first."
-              .formatted(olderReplica.get()));
-    }
     if (!replay.isResend()
         && replay.only() == Replay.Only.ANY
         && accounting.sources().stream().anyMatch(AccountingStore::hasResent)) {

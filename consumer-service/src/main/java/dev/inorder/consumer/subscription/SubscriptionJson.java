@@ -111,9 +111,7 @@ final class SubscriptionJson {
       case Activity.SilentSender(var left) ->
           body.put("type", "timeout")
               .put("left_ms", left.toMillis())
-              .put(
-                  "detail",
-                  "the timeout of any requests from a replica that has lost its lease or runs release 0.4");
+              .put("detail", "the timeout of any requests from a replica that has lost its lease");
       case Activity.UnreadRecords(var group, var topic, var records) ->
           body.put("type", "consumer_group")
               .put("records", records)

@@ -101,7 +101,7 @@ public interface Feed extends AutoCloseable {
       List<FlowId> settled) {}
 
   /**
-   * Says that the producer has recorded one part of a large report. An older producer sends none.
+   * Says that the producer has recorded one part of a large report.
    *
    * @param isCurrent whether the progress that it knows has reached the cursor
    * @param needsNewRound whether it lacks an earlier part, so that the report must start again
@@ -114,7 +114,7 @@ public interface Feed extends AutoCloseable {
    * @param isReread whether it begins before the cursor that was given
    * @param hasForgotten whether the producer may lack operator actions that it was told of
    * @param ends of a fetch by seq, the last seq up to the cursor of each flow that was looked at
-   * @param bookmark a text that the producer has stored for this reader; empty in release 0.3
+   * @param bookmark a text that the producer has stored for this reader
    * @param coversStoredTypes whether the producer now sends the erasures of all types that the
    *     request has named as stored
    */
@@ -128,12 +128,8 @@ public interface Feed extends AutoCloseable {
       List<Entry> entries,
       Map<FlowId, Long> ends,
       Optional<Receipt> receipt,
-      Optional<String> bookmark,
-      boolean coversStoredTypes) {
-    boolean isFromRelease03() {
-      return bookmark.isEmpty();
-    }
-  }
+      String bookmark,
+      boolean coversStoredTypes) {}
 
   /** A flow type as the producer stores it. */
   record Definition(String type, String digest, String json) {}

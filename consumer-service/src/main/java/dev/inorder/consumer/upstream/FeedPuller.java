@@ -190,9 +190,6 @@ public final class FeedPuller implements AutoCloseable {
     var page = fetched.get();
     reporter.served(request, page);
     into.replica().check(page, stored);
-    into.replica()
-        .lackedFeatures(page)
-        .forEach(each -> events.accept(new UpstreamEvent.TooOld(each)));
     var state = request.state();
     if (state.source().isEmpty()) {
       into.requireOnly(page.source());

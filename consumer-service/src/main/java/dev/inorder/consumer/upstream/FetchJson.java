@@ -19,6 +19,7 @@ import dev.inorder.flowtypes.BehindFlowJson;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.flowtypes.JsonRequests;
 import dev.inorder.kit.http.Timestamp;
+import dev.inorder.kit.service.Version;
 import dev.inorder.peer.PeerFailed;
 import java.time.Instant;
 import java.util.Map;
@@ -141,7 +142,7 @@ final class FetchJson {
         fields.has("part")
             ? fields.value("part").map(Fields::ofAnswer).flatMap(FetchJson::receipt)
             : Optional.empty(),
-        bookmark,
+        bookmark.orElseThrow(() -> new PeerFailed(Version.tooOld("the producer at " + from))),
         JsonRequests.isSet(fields, "covers_stored_types"));
   }
 

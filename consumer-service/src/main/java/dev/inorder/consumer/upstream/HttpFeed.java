@@ -167,8 +167,7 @@ public final class HttpFeed implements Feed {
       case 401, 403 ->
           ". The upstream's token must be one that the producer lists as feed:%s:TOKEN"
               .formatted(caller.reader);
-      case 404, 405 ->
-          ". The URL must be that of the producer's port or feed path, and the producer must be of release 0.3 or newer";
+      case 404, 405 -> ". The URL must be that of the producer's port or feed path";
       case 413 -> ". The request cannot be made smaller; let the proxy allow bodies of 256 KiB";
       default -> "";
     };

@@ -24,7 +24,9 @@ import java.util.stream.Stream;
  * parts, round after round (decision 0039).
  */
 final class ProgressReporter {
-  /** Fetches in a row without a receipt, after which the producer is taken for an older one. */
+  /**
+   * Fetches in a row with no capacity for a part, after which the round and its lists are dropped.
+   */
   private static final int UNRECORDED_LIMIT = 3;
 
   private static final int NEWS_PERCENT = 70;

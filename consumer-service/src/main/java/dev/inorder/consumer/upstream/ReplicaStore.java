@@ -2,13 +2,10 @@ package dev.inorder.consumer.upstream;
 
 import dev.inorder.consumer.continuity.InstanceStore;
 import dev.inorder.consumer.subscription.definition.ReplicaKindsTable;
-import dev.inorder.kit.service.OldPeer.Feature;
 import dev.inorder.storage.Database;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Finds out what a fetch says about its process. It includes the types that the other replicas
@@ -32,7 +29,6 @@ public final class ReplicaStore {
   private boolean hasJoined;
   private long renewAt = System.nanoTime();
   private long readAt = System.nanoTime();
-  private long findDroppedAt = System.nanoTime();
 
   /**
    * Prepares to describe a replica, for one thread.
@@ -78,29 +74,9 @@ public final class ReplicaStore {
         storedTypes.toSend(state));
   }
 
-  /** Notes what a page says about its producer, and about this database. */
+  /** Notes what a page says about this database. */
   void check(Feed.Page page, InboxSnapshot state) {
-    storedTypes.note(page);
     instance.check(page.bookmark(), state.version(), state.kindChange());
-  }
-
-  /** The features in use that the producer of a page lacks. */
-  List<Feature> lackedFeatures(Feed.Page page) {
-    if (!page.isFromRelease03() || types.isEmpty()) {
-      return List.of();
-    }
-    List<Feature> lacked = new ArrayList<>();
-    if (!otherTypes.isEmpty()) {
-      lacked.add(Feature.REPLICA_TYPES);
-    }
-    if (System.nanoTime() - findDroppedAt >= 0) {
-      var read = Stream.concat(types.stream(), otherTypes.stream()).toList();
-      if (!read.contains("*") && storedTypes.hasOtherThan(read)) {
-        lacked.add(Feature.DROPPED_TYPES);
-      }
-      findDroppedAt = System.nanoTime() + RENEWAL.toNanos();
-    }
-    return List.copyOf(lacked);
   }
 
   void leave() {

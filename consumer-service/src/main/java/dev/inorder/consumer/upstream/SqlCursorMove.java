@@ -43,7 +43,7 @@ record SqlCursorMove(InboxSnapshot state, Feed.Page page, Definition.From from) 
             ? 0
             : state.actions().isEmpty() ? -1 : state.actions().getLast().position();
     // A producer that does not know the reader's dropped types has left out their erasures.
-    boolean keepsPastTypes = !page.isFromRelease03() && !page.hasForgotten();
+    boolean keepsPastTypes = !page.hasForgotten();
     return List.of(
         page.cursor(),
         from == Definition.From.NOW,

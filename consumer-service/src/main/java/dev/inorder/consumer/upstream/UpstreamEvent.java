@@ -1,7 +1,6 @@
 package dev.inorder.consumer.upstream;
 
 import dev.inorder.consumer.model.ParkedFlow;
-import dev.inorder.kit.service.OldPeer;
 
 /** What happens to the reading of an upstream. */
 public sealed interface UpstreamEvent {
@@ -16,9 +15,6 @@ public sealed interface UpstreamEvent {
 
   /** The filter names a type that the producer does not have. */
   record TypeUnknown(String type) implements UpstreamEvent {}
-
-  /** The producer's release lacks a feature that this reader uses. */
-  record TooOld(OldPeer.Feature feature) implements UpstreamEvent {}
 
   record FlowParked(ParkedFlow flow) implements UpstreamEvent {}
 

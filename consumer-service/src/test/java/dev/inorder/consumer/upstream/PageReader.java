@@ -115,7 +115,7 @@ final class PageReader implements Sources, AutoCloseable {
             entries,
             Map.of(),
             Optional.empty(),
-            Optional.of("bookmark"),
+            "bookmark",
             false);
     return store.keep(
         new Feed.Fetch(state, report, List.of(), List.of(), Duration.ZERO),

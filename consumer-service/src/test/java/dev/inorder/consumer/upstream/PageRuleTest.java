@@ -113,7 +113,7 @@ class PageRuleTest {
             List.of(entries),
             Map.of(),
             Optional.empty(),
-            Optional.empty(),
+            "none",
             false);
     return new PageRule(page, List.of(), stored, NOW);
   }

@@ -25,7 +25,7 @@ class ProgressReporterTest {
           1,
           false);
 
-  /** The report stays complete, so that an older producer goes on too. */
+  /** The report stays complete. */
   @ParameterizedTest
   @CsvSource({"1, 500", "250, 100"})
   void failingFlowsLoseTheirErrorsAndThenTheirPlacesToFitIntoAFetch(int idLength, int leastListed) {

@@ -7,6 +7,7 @@ import dev.inorder.event.SealingSecret;
 import dev.inorder.event.StrictJson;
 import dev.inorder.kit.proxy.ForwardProxy;
 import dev.inorder.kit.proxy.Proxies;
+import dev.inorder.kit.service.Version;
 import dev.inorder.kit.text.Secrets;
 import dev.inorder.kit.tls.Authorities;
 import java.io.EOFException;
@@ -135,7 +136,6 @@ public final class ServiceClient implements AutoCloseable {
    */
   public Reply postWhileMoving(String path, String json, Duration silence) {
     var request = new Request.Builder().url(base + path).post(new OneShot(json.getBytes(UTF_8)));
-    authorization.get().ifPresent(shown -> request.header("Authorization", shown));
     var moving =
         client
             .newBuilder()
@@ -143,7 +143,7 @@ public final class ServiceClient implements AutoCloseable {
             .writeTimeout(silence)
             .addInterceptor(new MinimumRate(silence))
             .build();
-    return send(moving.newCall(request.build()), Duration.ofMinutes(10));
+    return send(moving.newCall(identified(request)), Duration.ofMinutes(10));
   }
 
   /**
@@ -206,8 +206,12 @@ public final class ServiceClient implements AutoCloseable {
   }
 
   private Reply send(Request.Builder request, Duration longest) {
+    return send(client.newCall(identified(request)), longest);
+  }
+
+  private Request identified(Request.Builder request) {
     authorization.get().ifPresent(shown -> request.header("Authorization", shown));
-    return send(client.newCall(request.build()), longest);
+    return request.header(Version.HEADER, Version.CURRENT).build();
   }
 
   private Reply send(Call call, Duration longest) {

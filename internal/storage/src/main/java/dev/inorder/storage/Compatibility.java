@@ -2,6 +2,7 @@ package dev.inorder.storage;
 
 import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.kit.database.DatabaseUnusable;
+import dev.inorder.kit.service.ReleaseNumber;
 import dev.inorder.kit.service.Version;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -11,8 +12,8 @@ import java.util.function.Consumer;
  *
  * @param applied the number of the last migration that has run
  * @param required the number of the last migration that a release must know. It is stored where
- *     releases up to 0.4 look for the schema version.
- * @param oldest empty until the first migration of 0.5 has run
+ *     every release looks for the schema version.
+ * @param oldest empty until the first migration with a declaration has run
  */
 public record Compatibility(int applied, int required, Optional<OldestRelease> oldest) {
   /** JSON has no member for a column that is not there yet, where a name would be an error. */

@@ -73,11 +73,6 @@ public interface Database extends AutoCloseable {
    */
   void requireRelease(Transaction tx, OldestRelease needed);
 
-  /** Describes a replica from before this release that is serving the database, if there is one. */
-  default Optional<String> replicaBefore(ReleaseNumber release) {
-    return Optional.empty();
-  }
-
   /**
    * Runs a hook after each restart, failover or restore of the server, before any other
    * transaction. The hook must be quick and repeatable, and use only the given READ COMMITTED

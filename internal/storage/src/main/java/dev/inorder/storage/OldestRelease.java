@@ -1,5 +1,7 @@
 package dev.inorder.storage;
 
+import dev.inorder.kit.service.ReleaseNumber;
+
 /**
  * The oldest release that can run on a database.
  *

@@ -2,6 +2,7 @@ package dev.inorder.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.inorder.kit.service.ReleaseNumber;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -17,8 +18,7 @@ import java.util.regex.Pattern;
  * @param applicationId the number that tells a database of this service from every other one
  * @param owner the class beside whose compiled form the scripts lie
  * @param scripts the names of the migration scripts, in the order of their numbers; script n brings
- *     a database from schema version n - 1 to n. From 0.5 on, each begins with its {@link
- *     Declaration}.
+ *     a database from schema version n - 1 to n. Each new one begins with its {@link Declaration}.
  * @param functions on PostgreSQL, the files in {@code postgres/functions}, without {@code .sql}.
  *     They are applied in this order after the last script, so a change to one needs a new script.
  *     Those that both services have lie beside this class.
@@ -75,7 +75,12 @@ public record Schema(
     return Optional.of(new Declaration(ReleaseNumber.of(line.group(1)), oldest));
   }
 
-  /** The last migration that a release knows, for 0.4 and later ones. */
+  /** The oldest release that can run on the migrated tables; empty if no migration declares one. */
+  public Optional<ReleaseNumber> oldestRelease() {
+    return declaration(version()).map(declared -> declared.oldest.number());
+  }
+
+  /** The last migration that a release knows. Those without a declaration count as known. */
   public int versionOf(ReleaseNumber release) {
     int version = version();
     while (version > 0

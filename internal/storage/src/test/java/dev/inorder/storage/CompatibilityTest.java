@@ -9,9 +9,11 @@ import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.database.StorageUnavailable;
+import dev.inorder.kit.service.ReleaseNumber;
 import dev.inorder.kit.service.Version;
 import dev.inorder.storage.postgres.Pools;
 import dev.inorder.storage.postgres.PostgresDatabase;
+import dev.inorder.storage.postgres.schema.SchemaScript;
 import dev.inorder.storage.service.Migration;
 import dev.inorder.storage.service.Storage;
 import dev.inorder.storage.sqlite.SqliteDatabase;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Schemas of 1 to 4 migrations stand for the releases 0.4, 0.5, 98.0 and 99.0. */
@@ -200,6 +203,40 @@ class CompatibilityTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"' inorder 0.4.7', Inorder 0.4.7", "'', Inorder before 0.5"})
+  @EnabledIf(HAS_POSTGRES)
+  void upgradeIsRefusedWhileAReplicaRunsThatIsTooOldForIt(String comment, String name)
+      throws SQLException {
+    var url = place(Engine.POSTGRES);
+    var neighbour = place(Engine.POSTGRES);
+    open(neighbour, 2).close();
+    try (var database = open(url, 2);
+        var connection = DriverManager.getConnection(url);
+        var session = connection.createStatement()) {
+      var script =
+          new SchemaScript(schema(3), "notes", connection.getSchema(), List.of()).upgrade(2);
+      session.execute(statementOf(database, "").replace(" inorder ", comment));
+
+      assertThatThrownBy(() -> open(url, 3)).hasMessageContainingAll(name, Version.UPGRADE_STEP);
+      assertThatThrownBy(() -> execute(url, script))
+          .hasMessageContainingAll(name, Version.UPGRADE_STEP);
+      assertThat(database.read(Compatibility::read).applied()).isEqualTo(2);
+      open(neighbour, 3).close();
+
+      session.execute(statementOf(database, "0.5.0"));
+      execute(url, script);
+      assertThat(database.read(Compatibility::read).applied()).isEqualTo(3);
+    }
+  }
+
+  private static void execute(String url, String script) throws SQLException {
+    try (var connection = DriverManager.getConnection(url);
+        var statement = connection.createStatement()) {
+      statement.execute(script);
+    }
+  }
+
   @Test
   @Tag("proof")
   @EnabledIf(HAS_POSTGRES)
@@ -209,7 +246,10 @@ class CompatibilityTest {
     var clock = InstantSource.system();
     try (var older = PostgresDatabase.open(url, pools, schema(2), clock, events::add);
         var source = PostgresDatabase.open(url + "_second", pools, schema(2), clock, events::add)) {
-      open(url, 4).close();
+      older.write(tx -> {
+        needs("99.0", "labels").record(tx, schema(2));
+        return true;
+      });
 
       await().until(() -> older.fault().isPresent());
 

@@ -26,10 +26,7 @@ final class FeedProxy implements AutoCloseable {
   /** Larger responses become 504, as on a link that is too slow for them. */
   volatile int responseLimit = Integer.MAX_VALUE;
 
-  /** Whether the producer behaves like a release that does not know the parts of a report. */
-  volatile boolean ignoresParts;
-
-  /** Whether fetches lose the members that release 0.4 added, so no page has a bookmark. */
+  /** Whether the producer behaves like one that is too old to store bookmarks. */
   volatile boolean ignoresCopies;
 
   final AtomicInteger largestBody = new AtomicInteger();
@@ -67,9 +64,6 @@ final class FeedProxy implements AutoCloseable {
       if (body.length > bodyLimit) {
         exchange.sendResponseHeaders(413, -1);
         return;
-      }
-      if (ignoresParts) {
-        body = MAPPER.writeValueAsBytes(((ObjectNode) MAPPER.readTree(body)).without("part"));
       }
       if (ignoresCopies) {
         var added = List.of("instance", "bookmark", "replica_types", "stored_types");

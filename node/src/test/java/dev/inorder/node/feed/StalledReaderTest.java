@@ -157,24 +157,19 @@ class StalledReaderTest extends Network {
   }
 
   @Test
-  void olderProducerHoldsProgressUntilItGetsAWholeReportOrIsUpgraded() throws Exception {
+  void producerThatIsTooOldIsRefusedUntilItIsUpgraded() throws Exception {
     var orders = orders(Engine.SQLITE);
-    appendTo(orders, 600, i -> "W" + i, "");
+    appendTo(orders, 1, i -> "W" + i, "");
     try (var proxy = new FeedProxy(orders)) {
-      proxy.ignoresParts = true;
-      var mail = manualReader(Engine.SQLITE).start(proxy.upstreams());
-      apply(mail, "W0");
-      int served = proxy.served.get();
-      eventually(() -> assertThat(proxy.served.get()).isGreaterThan(served + 1));
-      assertThat(applied(orders, "W99")).isZero();
+      proxy.ignoresCopies = true;
+      var mail = node(Engine.SQLITE, "mail").start(proxy.upstreams());
+      eventually(
+          () -> assertThat(mail.upstream().toString()).contains("is too old", "upgrade them"));
+      assertThat(applied(orders, "W0")).isZero();
 
-      proxy.ignoresParts = false;
-      eventually(() -> assertThat(applied(orders, "W0")).isEqualTo(1));
-      assertThat(applied(orders, "W99")).isZero();
+      proxy.ignoresCopies = false;
 
-      proxy.ignoresParts = true;
-      mail.consumer("POST", "/apply?source=orders", "{}");
-      eventually(() -> assertThat(applied(orders, "W99")).isEqualTo(1));
+      eventually(() -> assertThat(mail.handled("orders", "W0")).hasSize(1));
     }
   }
 

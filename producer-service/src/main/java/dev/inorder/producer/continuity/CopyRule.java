@@ -49,7 +49,7 @@ final class CopyRule {
       }
     }
     for (var row : rows) {
-      // A row that release 0.3 wrote has no instance, and goes to the first database that has one.
+      // A row without an instance goes to the first database that has one.
       if (row.instance().stream()
           .allMatch(earlier -> caller.replaces(earlier, position.isBehind(row.reader())))) {
         return new Replaces(row);

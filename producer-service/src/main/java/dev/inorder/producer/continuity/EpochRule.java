@@ -38,8 +38,8 @@ public record EpochRule(long current, List<Epoch> epochs) {
    * replace the consumer's high-water mark before it has checked that mark. The restore then never
    * shows, so a time applies to the events of every epoch.
    *
-   * <p>The result is empty if the consumer can derive that time from the epoch's number. That keeps
-   * release 0.3 working, which rejects a request that states it.
+   * <p>The result is empty if the consumer can derive that time from the epoch's number, which
+   * spares most events a timestamp on the wire.
    */
   public Optional<Instant> conflictsBefore(OutboxEntry event) {
     return event

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param url where its consumer listens
  * @param producer the name that it expects here
  * @param source the ID that it expects here
- * @param instance empty for a reader of release 0.3
+ * @param instance empty if the reader does not tell the copies of its database apart
  * @param bookmark a text to store for it, by which it later notices a restore of its own
  * @param mayPredateRestore whether this fetch may have been sent before the producer's restore. Its
  *     cursor may then be outdated, so it cannot prove that the producer has all of the reader's

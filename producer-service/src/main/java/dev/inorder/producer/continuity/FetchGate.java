@@ -1,6 +1,5 @@
 package dev.inorder.producer.continuity;
 
-import dev.inorder.kit.service.OldPeer;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -19,8 +18,7 @@ public record FetchGate(
     ReaderCopyStore copies,
     InstantSource clock,
     Runnable compared,
-    Consumer<String> sentBack,
-    Consumer<OldPeer> oldPeers) {
+    Consumer<String> sentBack) {
   /**
    * Checks a fetch.
    *
@@ -57,9 +55,6 @@ public record FetchGate(
     }
     if (detector.isRestored()) {
       return new FetchVerdict.Restored();
-    }
-    if (caller.instance().isEmpty() && detector.epoch().followsResume()) {
-      oldPeers.accept(new OldPeer("reader " + caller.name(), OldPeer.Feature.REUSED_SEQS));
     }
     if (position.isAhead()) {
       sentBack.accept(row.name());

@@ -8,7 +8,7 @@ import java.util.Optional;
  * A reader as the producer has stored it, with what is known about the copy of its database that
  * this progress belongs to.
  *
- * @param instance empty for a reader of release 0.3
+ * @param instance empty if the reader has not told the copies of its database apart
  * @param since when this copy first fetched
  * @param bookmark the text that this copy last sent; empty if there is no instance
  * @param comparedAt when the producer noticed the restore that {@code wasAhead} is about

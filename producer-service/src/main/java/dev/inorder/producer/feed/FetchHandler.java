@@ -1,7 +1,6 @@
 package dev.inorder.producer.feed;
 
 import dev.inorder.event.SourceId;
-import dev.inorder.kit.service.OldPeer;
 import dev.inorder.producer.continuity.FetchGate;
 import dev.inorder.producer.continuity.FetchVerdict;
 import dev.inorder.producer.continuity.ReaderPosition;
@@ -96,11 +95,6 @@ public record FetchHandler(
     var position = lookup.located.position();
     var row = admitted.row();
     var pastTypes = request.pastTypes(row.reader(), position.filter());
-    // A reader of release 0.3 keeps the payloads of its dropped types although they are erased.
-    if (request.caller().instance().isEmpty() && !request.filter().covers(pastTypes)) {
-      gate.oldPeers()
-          .accept(new OldPeer("reader " + request.caller().name(), OldPeer.Feature.DROPPED_TYPES));
-    }
     boolean isWidened =
         position.filter().filter(read -> request.isWiderThan(read, pastTypes)).isPresent();
     var contact =

@@ -74,7 +74,7 @@ final class DeletionExplanation {
                     .failure()
                     .map(" Delivery to the consumer is failing: %s."::formatted)
                     .orElse("")),
-        "A relay delivers the base automatically, if it and the consumer are of a version that supports retention.",
+        "A relay delivers the base automatically.",
         report.applied() == 0
             ? "The consumer starts the flow at the base, and applies the later events."
             : "Unless the flow is erased, it blocks as history_gone until an operator decides.");
@@ -92,26 +92,13 @@ final class DeletionExplanation {
       return usual.adding("The erasure at seq %d waits for this.".formatted(seq));
     }
     if (usual.holder() == Holder.RELAY) {
-      return isHeldBy(report, Hold.By.UPGRADE)
-          ? heldForUpgrade(usual)
-          : usual.adding("It is the flow's erasure.");
+      return usual.adding("It is the flow's erasure.");
     }
     return usual.holder() == Holder.CONSUMER
             && usual.reader().isEmpty()
-            && isHeldBy(report, Hold.By.RELAY)
+            && report.deleted().holds().contains(Hold.By.RELAY.hold())
         ? accepted(usual, situation)
         : usual;
-  }
-
-  private static Explanation heldForUpgrade(Explanation usual) {
-    return new Explanation(
-        Holder.OPERATOR,
-        usual.seq(),
-        usual.since(),
-        "The erasure at seq %d is committed but held: the relay or its consumer has not announced the deletion capability."
-            .formatted(usual.seq()),
-        "Run a relay that can reach the consumer. If one is running, upgrade it and the consumer to release 0.3 or newer.",
-        "The erasure is delivered automatically.");
   }
 
   private static Explanation accepted(Explanation usual, FlowSituation situation) {
@@ -206,9 +193,5 @@ final class DeletionExplanation {
             .formatted(seq, keeper.name().isEmpty() ? "the consumer" : "reader " + keeper.name()),
         "Restore that consumer to before its conflicting event, or replace it with an empty one.",
         "The acknowledgement lapses, and the erasure is delivered.");
-  }
-
-  private static boolean isHeldBy(FlowReport report, Hold.By by) {
-    return report.deleted().holds().stream().anyMatch(hold -> hold.by() == by);
   }
 }

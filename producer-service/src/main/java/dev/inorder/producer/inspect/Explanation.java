@@ -164,7 +164,7 @@ public record Explanation(
       return report
           .quarantined()
           .map(refused -> refused(report, refused, seq))
-          .orElseGet(() -> delivery.isHeld() ? held(next, seq) : toDeliver(next, seq, delivery));
+          .orElseGet(() -> toDeliver(next, seq, delivery));
     }
     return report.stall().orElse(null) instanceof Stall.Blocked blocked
         ? blocked(blocked, situation)
@@ -224,17 +224,6 @@ public record Explanation(
         "The consumer rejected %s: %s.%s The flow is quarantined, so none of its events are delivered."
             .formatted(refused.eventId(), refused.reason(), isInvalid ? "" : OTHER_EVENT),
         Remedy.ofRefused(report, refused));
-  }
-
-  private static Explanation held(NextStep next, long seq) {
-    return new Explanation(
-        Holder.OPERATOR,
-        seq,
-        next.committedAt(),
-        "Seq %d (%s) is committed but held: no relay has reported a consumer with the typed_events capability."
-            .formatted(seq, next.eventId()),
-        "Run a relay that can reach the consumer. If one is running, upgrade the consumer to release 0.2 or newer.",
-        "The held events are delivered automatically.");
   }
 
   private static Explanation toDeliver(NextStep next, long seq, DeliveryStatus delivery) {

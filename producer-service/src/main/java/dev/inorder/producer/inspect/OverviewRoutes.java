@@ -59,7 +59,6 @@ public record OverviewRoutes(
         .put("quarantined", totals.quarantinedFlows())
         .put("gap", totals.gapFlows())
         .put("blocked", totals.blockedFlows());
-    // An older consumer reports none, so 0 would promise too much.
     if (totals.unhandledFlows() > 0) {
       body.withObjectProperty("flows").put("unhandled", totals.unhandledFlows());
     }

@@ -25,7 +25,6 @@ import java.util.Set;
  * @param fromStart whether the consumer begins anew, since the position was none of its database:
  *     what it said before is void
  * @param latest the latest mark that it has of this outbox, if it has one
- * @param acceptsTypedEvents whether it announces the capability {@code typed_events}
  * @param interventions the events that operators voided or evicted there
  * @param unhandled all flows that a subscription is not handling, if that list has changed
  * @param bookmark a text to store for it
@@ -37,10 +36,8 @@ public record ConsumerChanges(
     String next,
     boolean fromStart,
     Optional<Mark> latest,
-    boolean acceptsTypedEvents,
     List<Intervened> interventions,
     Optional<Map<FlowId, UnhandledEvent>> unhandled,
-    boolean acceptsDeletions,
     Optional<String> bookmark) {
   /** The operator actions on an event at the consumer. */
   public enum ConsumerAction implements Word {
@@ -70,10 +67,8 @@ public record ConsumerChanges(
         position,
         false,
         Optional.empty(),
-        false,
         List.of(),
         Optional.empty(),
-        false,
         Optional.empty());
   }
 

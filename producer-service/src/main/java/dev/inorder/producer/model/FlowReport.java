@@ -228,11 +228,7 @@ public record FlowReport(
     /** For a producer that has no relay. */
     public DeletedHistory withoutRelay() {
       return new DeletedHistory(
-          base,
-          erasure,
-          holds.stream()
-              .filter(hold -> hold.by() != Hold.By.RELAY && hold.by() != Hold.By.UPGRADE)
-              .toList());
+          base, erasure, holds.stream().filter(hold -> hold.by() != Hold.By.RELAY).toList());
     }
   }
 }

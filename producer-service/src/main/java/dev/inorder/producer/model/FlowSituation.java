@@ -60,14 +60,9 @@ public record FlowSituation(
    *     not here yet
    * @param silentSince since when no relay has asked for events, where that is long ago
    * @param failure why the consumer could not be reached, as the last relay to fail said
-   * @param isHeld whether the flow is typed and the consumer has not announced that it accepts that
    */
   public record DeliveryStatus(
-      int attempts,
-      boolean inFlight,
-      Optional<Instant> silentSince,
-      Optional<String> failure,
-      boolean isHeld) {
+      int attempts, boolean inFlight, Optional<Instant> silentSince, Optional<String> failure) {
     /** The one failure that the producer reports itself, and that is no fault of the consumer. */
     public static final String AWAITS_WRITERS =
         "the relay is new here, and waits for the transactions that were open on the database server at its first claim";

@@ -41,7 +41,7 @@ final class ChangesJson {
   /**
    * @throws dev.inorder.kit.http.RequestRejected if the body is not this, or is another source's
    */
-  static ConsumerChanges read(byte[] body, SourceId source, List<String> relayCapabilities) {
+  static ConsumerChanges read(byte[] body, SourceId source) {
     // A newer consumer may say more than is known here.
     var fields = Fields.ofAnswer(JsonRequests.parse(body));
     RelayRoutes.requireOwn(fields, source);
@@ -55,7 +55,6 @@ final class ChangesJson {
         fields.has("mark")
             ? fields.spelled("mark", Mark.RULE, Mark::parse)
             : Optional.<Mark>empty();
-    var capabilities = optionalList(fields, "capabilities").orElse(List.of());
     optionalList(fields, "interventions");
     boolean hasUnhandled = optionalList(fields, "unhandled").isPresent();
     var bookmark =
@@ -79,10 +78,8 @@ final class ChangesJson {
         next.orElseThrow(),
         fromStart.orElseThrow(),
         latest,
-        capabilities.contains(new Json.Text("typed_events")),
         intervened,
         hasUnhandled ? Optional.of(unhandled) : Optional.empty(),
-        capabilities.contains(new Json.Text("deletion")) && relayCapabilities.contains("deletion"),
         bookmark);
   }
 

@@ -32,9 +32,6 @@ public interface Dispatch extends AutoCloseable {
   /** Tells waiting relays that something was committed. */
   void committed();
 
-  /** The consumer began or ceased to accept typed events. */
-  void capabilityChanged();
-
   /**
    * Claims at most {@code most} events, within {@link Limits#CLAIM_BYTES}. Where there is nothing
    * to claim it waits up to {@code patience} until there may be, and then answers empty: whoever

@@ -36,12 +36,6 @@ public interface Outbox {
   /** The position up to which all unsent events after {@code after} belong to these flows. */
   long skip(long after, Set<FlowId> flows);
 
-  /** Whether the consumer has yet to announce that it accepts typed events. */
-  boolean holdsTypedEvents();
-
-  /** Those of the flows that have a user-defined type. */
-  Set<FlowId> typedFlows(Set<FlowId> flows);
-
   long countToSend();
 
   /** The flows that a quarantined event holds back. */

@@ -32,7 +32,7 @@ public record Pairing(List<Candidate> candidates) {
 
   /**
    * This suffix of an ID records a takeover that the old consumer cannot undo by returning. No
-   * relay can offer such an ID, and release 0.3 keeps the row.
+   * relay can offer such an ID.
    */
   private static final String REPLACED = "~";
 

@@ -23,8 +23,7 @@ public record ProgressRoutes(
     RestoreDetector recovery,
     SourceId source,
     InstantSource clock,
-    Consumer<ProgressStore.StoredProgress> changes,
-    OldPeerCheck oldPeers) {
+    Consumer<ProgressStore.StoredProgress> changes) {
   private static final int CHANGES_BYTES = 2 * 1024 * 1024;
 
   public List<Route> routes(PairingRoutes pairing) {
@@ -35,35 +34,21 @@ public record ProgressRoutes(
 
   private Response position() {
     var position = ledger.position();
-    // An upgraded consumer may be idle, and relays post an unchanged position only if it is
-    // awaited.
-    // The response to that post does not say so again, or they would never wait for changes.
-    boolean isHolding = ledger.awaitsCapability();
     var body =
         ProducerJson.object()
             .put("position", position.text())
             .put("source", source.value())
-            .put(
-                "awaited",
-                isHolding
-                    || ledger.defersDeletions()
-                    || position.isRefilling()
-                    || !recovery.isCompared())
+            .put("awaited", position.isRefilling() || !recovery.isCompared())
             .put("bookmark", ledger.bookmark());
-    return Response.json(200, isHolding ? body.put("holds_typed_events", true) : body);
+    return Response.json(200, body);
   }
 
   private Response keep(Request request) {
     var after = request.query().getOrDefault("after", "");
-    var capabilities =
-        List.of(request.header("Inorder-Capabilities").orElse("").split("\\s*,\\s*", -1));
-    var told = ChangesJson.read(request.json(CHANGES_BYTES), source, capabilities);
+    var told = ChangesJson.read(request.json(CHANGES_BYTES), source);
     recovery.compare(told.latest());
     var kept = ledger.keep(after, told, clock.instant());
     changes.accept(kept);
-    if (kept.changes().equals(told)) {
-      oldPeers.check(request.address(), capabilities.contains("deletion"), told);
-    }
     var body = ProducerJson.object().put("position", kept.position().text());
     return Response.json(200, kept.position().isRefilling() ? body.put("awaited", true) : body);
   }

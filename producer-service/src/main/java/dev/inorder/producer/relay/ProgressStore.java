@@ -9,7 +9,6 @@ import dev.inorder.producer.store.ConsumerPositionTable;
 import dev.inorder.producer.store.DivergedTable;
 import dev.inorder.producer.store.FlowBaseTable;
 import dev.inorder.producer.store.FlowTable;
-import dev.inorder.producer.store.SqlTypedEventHold;
 import dev.inorder.producer.store.StallTable;
 import dev.inorder.producer.store.UnhandledTable;
 import dev.inorder.producer.store.VoidedTable;
@@ -55,25 +54,6 @@ public record ProgressStore(Database database) {
     return database.read(ConsumerPositionTable::bookmark);
   }
 
-  boolean hasBookmark() {
-    return database.read(ConsumerPositionTable::hasBookmark);
-  }
-
-  /** Whether there are typed flows, and the consumer has not announced that it accepts them. */
-  public boolean awaitsCapability() {
-    return database.read(SqlTypedEventHold::affectsAnyFlow);
-  }
-
-  /** Whether there may be some to send, and one of the two is known to be too old. */
-  public boolean defersDeletions() {
-    return database.read(SqlTypedEventHold::defersDeletions);
-  }
-
-  /** Whether the relay and its consumer have announced that they know erasures and bases. */
-  public boolean acceptsDeletions() {
-    return database.read(SqlTypedEventHold::acceptsDeletions);
-  }
-
   /**
    * Stores the changes after {@link #position()}. Changes after another position are ignored,
    * because another relay was faster or slower.
@@ -88,7 +68,7 @@ public record ProgressStore(Database database) {
       return position.text().equals(after)
           ? keep(tx, changes, now)
           : new StoredProgress(
-              position, ConsumerChanges.none(position.text()), Set.of(), 0, Set.of(), false, false);
+              position, ConsumerChanges.none(position.text()), Set.of(), 0, Set.of(), false);
     });
   }
 
@@ -154,13 +134,7 @@ public record ProgressStore(Database database) {
     changes.interventions().forEach(each -> follow(tx, each, refill));
     ConsumerPositionTable.refillAfter(tx).ifPresent(refill::continueAfter);
     return new StoredProgress(
-        position(tx),
-        changes,
-        refill.flows(),
-        refill.events(),
-        diverged,
-        isResendingProgress,
-        SqlTypedEventHold.update(tx, changes));
+        position(tx), changes, refill.flows(), refill.events(), diverged, isResendingProgress);
   }
 
   private static void follow(
@@ -213,7 +187,6 @@ public record ProgressStore(Database database) {
    * @param diverged flows of which the consumer is found to have applied other steps
    * @param isResendingProgress whether the consumer has restarted its progress feed, and has only
    *     repeated itself so far
-   * @param isCapabilityChanged whether it began or ceased to accept typed events
    */
   public record StoredProgress(
       Position position,
@@ -221,6 +194,5 @@ public record ProgressStore(Database database) {
       Set<FlowId> lost,
       int lostEvents,
       Set<FlowId> diverged,
-      boolean isResendingProgress,
-      boolean isCapabilityChanged) {}
+      boolean isResendingProgress) {}
 }

@@ -43,7 +43,6 @@ import java.util.function.Function;
  */
 public record RelayRoutes(
     Dispatch dispatch,
-    UpgradeHold hold,
     Function<List<OutboxEntry>, Map<Digest, Signature>> voidedBy,
     RestoreDetector recovery,
     SourceId source,
@@ -85,10 +84,9 @@ public record RelayRoutes(
     var wait = JsonRequests.whole(fields, "wait_ms", 0, LONGEST_WAIT_MS);
     JsonRequests.requireNone(fields.faults());
     return answer(
-        hold.apply(
-            dispatch.claim(
-                Math.toIntExact(most.orElseThrow()),
-                request.beginWait(Duration.ofMillis(wait.orElseThrow()), Role.RELAY, 0))));
+        dispatch.claim(
+            Math.toIntExact(most.orElseThrow()),
+            request.beginWait(Duration.ofMillis(wait.orElseThrow()), Role.RELAY, 0)));
   }
 
   private Response answer(Claim claim) {

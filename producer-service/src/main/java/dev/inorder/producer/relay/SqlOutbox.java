@@ -15,7 +15,6 @@ import dev.inorder.producer.store.AcknowledgedTable;
 import dev.inorder.producer.store.OutboxTable;
 import dev.inorder.producer.store.QuarantineTable;
 import dev.inorder.producer.store.RedeliveryTable;
-import dev.inorder.producer.store.SqlTypedEventHold;
 import dev.inorder.producer.store.VoidedTable;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
@@ -85,16 +84,6 @@ public record SqlOutbox(Database database) implements Outbox {
   public long skip(long after, Set<FlowId> flows) {
     var ids = flows.stream().map(FlowId::value).toList();
     return database.read(view -> view.one(SKIP, row -> row.integer(1), after, ids));
-  }
-
-  @Override
-  public boolean holdsTypedEvents() {
-    return database.read(SqlTypedEventHold::isOn);
-  }
-
-  @Override
-  public Set<FlowId> typedFlows(Set<FlowId> flows) {
-    return database.read(view -> SqlTypedEventHold.typedFlows(view, flows));
   }
 
   @Override

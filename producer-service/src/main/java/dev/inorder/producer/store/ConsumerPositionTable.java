@@ -14,7 +14,6 @@ public final class ConsumerPositionTable {
   private static final String MOVE =
       "UPDATE consumer_position SET position = ?, bookmark = coalesce(?, bookmark)";
   private static final String BOOKMARK = "SELECT bookmark FROM consumer_position";
-  private static final String NO_BOOKMARK = "none";
 
   private static final String BEGIN_ANEW =
       "UPDATE consumer_position SET all_told = 0, refill_after = '', refill_seq = NULL";
@@ -41,10 +40,6 @@ public final class ConsumerPositionTable {
 
   public static String bookmark(Snapshot view) {
     return view.one(BOOKMARK, row -> row.text(1));
-  }
-
-  public static boolean hasBookmark(Snapshot view) {
-    return !bookmark(view).equals(NO_BOOKMARK);
   }
 
   public static void move(Transaction tx, String next, Optional<String> bookmark) {

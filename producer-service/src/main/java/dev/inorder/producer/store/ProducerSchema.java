@@ -33,7 +33,8 @@ public final class ProducerSchema {
               "sqlite/017-retention.sql",
               "sqlite/018-timeouts.sql",
               "sqlite/019-reader-copies.sql",
-              "sqlite/020-oldest-release.sql"));
+              "sqlite/020-oldest-release.sql",
+              "sqlite/021-no-holds.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -62,7 +63,8 @@ public final class ProducerSchema {
               "postgres/020-reader-copies.sql",
               "postgres/021-lean-append.sql",
               "postgres/022-read-flow.sql",
-              "postgres/023-oldest-release.sql"),
+              "postgres/023-oldest-release.sql",
+              "postgres/024-no-holds.sql"),
           List.of(
               "flow_insert",
               "outbox_insert",
@@ -77,7 +79,6 @@ public final class ProducerSchema {
               "canonical_quotes",
               "canonical_payload",
               "append_rules",
-              "append_untimed",
               "append_check",
               "append_traceparent",
               "append_find",

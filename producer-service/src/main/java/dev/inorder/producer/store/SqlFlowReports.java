@@ -105,7 +105,7 @@ public final class SqlFlowReports {
   private static List<Hold> holds(Snapshot view, FlowReport report, Erasure erasure) {
     List<Hold> holds = new ArrayList<>();
     if (!report.has(Ledger.APPLIED, erasure.seq())) {
-      holds.add((SqlTypedEventHold.defersDeletions(view) ? Hold.By.UPGRADE : Hold.By.RELAY).hold());
+      holds.add(Hold.By.RELAY.hold());
     }
     SqlReaderProgress.ofErasure(view, report.flow()).stream()
         .filter(reader ->

@@ -191,12 +191,12 @@ final class AppendFixture implements AutoCloseable {
     await().pollInterval(Duration.ofMillis(10)).until(() -> !column(blocked).isEmpty());
   }
 
-  /** Passes on a progress update of a consumer that accepts typed events. */
+  /** Passes on a progress update . */
   void progress(String applied, String more) {
     var update =
         "{\"applied\":["
             + applied
-            + "],\"stalls\":[],\"next\":\"\",\"from_start\":false,\"capabilities\":[\"typed_events\"]"
+            + "],\"stalls\":[],\"next\":\"\",\"from_start\":false"
             + more
             + "}";
     assertThat(producer.post("/progress", update).status()).isEqualTo(200);

@@ -35,7 +35,6 @@ class RelayAddedLaterTest {
   RelayAddedLaterTest(@TempDir Path folder) throws SQLException {
     fixture = new AppendFixture(folder, PostgresServer.newPlace(), "off");
     withRelay = RunningProducer.in(folder, Map.of("PRODUCER_DB", fixture.url));
-    fixture.column("UPDATE consumer_position SET typed_events = 1");
     fixture.bySql(A.id("first"));
   }
 

@@ -197,10 +197,8 @@ class SqlOverviewTest {
         "1",
         false,
         Optional.empty(),
-        true,
         List.of(),
         Optional.empty(),
-        false,
         Optional.empty());
   }
 

@@ -99,16 +99,6 @@ public final class MemoryOutbox implements Outbox {
   }
 
   @Override
-  public boolean holdsTypedEvents() {
-    return false;
-  }
-
-  @Override
-  public Set<FlowId> typedFlows(Set<FlowId> flows) {
-    return Set.of();
-  }
-
-  @Override
   public synchronized List<FlowId> quarantinedFlows() {
     var flows = new LinkedHashSet<FlowId>();
     entries.stream()

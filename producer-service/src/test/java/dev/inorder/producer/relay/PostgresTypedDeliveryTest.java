@@ -6,6 +6,8 @@ import dev.inorder.fixtures.Engine;
 import dev.inorder.producer.RunningProducer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -18,12 +20,21 @@ class PostgresTypedDeliveryTest extends TypedDeliveryContract {
     super(Engine.POSTGRES, folder);
   }
 
+  /** The previous release moves the cursor past the flows that it holds, and keeps no turn. */
   @Test
-  void theCapabilityIsSharedBetweenInstances() {
+  void eventsThatThePreviousReleaseHeldAreSent() throws SQLException {
     append("t1", "");
-    try (var other = RunningProducer.in(folder, settings)) {
+    try (var other = RunningProducer.in(folder, settings);
+        var connection = DriverManager.getConnection(settings.get("PRODUCER_DB"));
+        var statement = connection.createStatement()) {
+      assertThat(claimed(other)).containsExactly("t1");
+      var passed =
+          "UPDATE dispatch_state SET leases = '{}', written_by = pg_current_xact_id()::xid";
+      statement.execute("DELETE FROM dispatch_lease; " + passed);
       assertThat(claimed(other)).isEmpty();
-      progress("", CAPABLE);
+
+      statement.execute(passed + ", holds_typed = true");
+
       assertThat(claimed(other)).containsExactly("t1");
     }
   }

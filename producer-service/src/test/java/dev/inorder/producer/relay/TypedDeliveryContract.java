@@ -2,7 +2,6 @@ package dev.inorder.producer.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.producer.RunningProducer;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.Test;
 
 /** The producer's side of delivering typed events, with the test in the role of the relay. */
 abstract class TypedDeliveryContract {
-  static final String CAPABLE = ",\"capabilities\":[\"future\",\"typed_events\"]";
 
   final Path folder;
   final Map<String, String> settings = new HashMap<>();
@@ -41,40 +39,11 @@ abstract class TypedDeliveryContract {
   }
 
   @Test
-  void typedEventsAreHeldUntilTheConsumerAnnouncesTheCapability() {
+  void typedEventsAreSentBeforeAnyProgressIsKnown() {
     append("t1", "");
     producer.commit("A", 1);
     append("t2", "");
-    assertThat(progress("", "").has("awaited")).as("a relay would spin").isFalse();
-    assertThat(claimed(producer)).containsExactly("A-1");
-    assertThat(why("T")).contains("held", "typed_events");
-    assertThat(why("A")).doesNotContain("held");
-    assertThat(producer.get("/progress").body())
-        .contains("\"awaited\":true", "\"holds_typed_events\":true");
-
-    progress("", CAPABLE);
-    assertThat(why("T")).doesNotContain("held");
-    assertThat(producer.get("/progress").body()).doesNotContain("true");
-    assertThat(claimed(producer)).containsExactly("t1", "t2");
-  }
-
-  @Test
-  void theCapabilitySurvivesARestart() {
-    progress("", CAPABLE);
-    producer.restart();
-    append("t1", "");
-    assertThat(claimed(producer)).containsExactly("t1");
-  }
-
-  @Test
-  void aDowngradedConsumerIsSentNoFurtherTypedEvents() {
-    progress("", CAPABLE);
-    append("t1", "");
-    producer.report(producer.claim(), "t1 returned");
-    progress("", "");
-    assertThat(claimed(producer)).isEmpty();
-    progress("", CAPABLE);
-    assertThat(claimed(producer)).containsExactly("t1");
+    assertThat(claimed(producer)).containsExactlyInAnyOrder("t1", "A-1", "t2");
   }
 
   @Test
@@ -83,9 +52,9 @@ abstract class TypedDeliveryContract {
     var applied = "{\"flow_id\":\"T\",\"seq\":%d,\"history\":\"%s\"}";
     // The history of one event is its digest.
     var history = producer.get("/outbox/t1").json().path("digest").asText();
-    progress(applied.formatted(1, history), CAPABLE);
+    progress(applied.formatted(1, history));
     assertThat(why("T")).doesNotContain("Diverged");
-    progress(applied.formatted(2, history), CAPABLE);
+    progress(applied.formatted(2, history));
     assertThat(why("T")).startsWith("Diverged at seq 2");
   }
 
@@ -103,7 +72,6 @@ abstract class TypedDeliveryContract {
 
   @Test
   void claimHasTheCommitTimesOfSmallAndLargeEvents() {
-    progress("", CAPABLE);
     append("small", "");
     append("large", "x".repeat(5_000));
 
@@ -123,14 +91,13 @@ abstract class TypedDeliveryContract {
         .status();
   }
 
-  JsonNode progress(String applied, String capabilities) {
+  private void progress(String applied) {
     var response =
         producer.post(
             "/progress",
-            "{\"applied\":[%s],\"stalls\":[],\"next\":\"\",\"from_start\":false%s}"
-                .formatted(applied, capabilities));
+            "{\"applied\":[%s],\"stalls\":[],\"next\":\"\",\"from_start\":false}"
+                .formatted(applied));
     assertThat(response.status()).isEqualTo(200);
-    return response.json();
   }
 
   private String why(String flow) {

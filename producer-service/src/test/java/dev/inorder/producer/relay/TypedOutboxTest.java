@@ -213,10 +213,8 @@ class TypedOutboxTest {
                 "next",
                 false,
                 Optional.empty(),
-                true,
                 List.of(),
                 Optional.empty(),
-                false,
                 Optional.empty()));
     assertThat(kept.diverged()).containsExactly(FLOW);
   }
@@ -232,10 +230,8 @@ class TypedOutboxTest {
                 "new",
                 true,
                 Optional.empty(),
-                true,
                 List.of(),
                 Optional.empty(),
-                false,
                 Optional.empty()));
     List<Integer> resent = new ArrayList<>(List.of(kept.lostEvents()));
     while (kept.position().isRefilling()) {
@@ -262,10 +258,8 @@ class TypedOutboxTest {
             "old",
             false,
             Optional.empty(),
-            true,
             List.of(),
             Optional.empty(),
-            false,
             Optional.empty()));
   }
 

@@ -126,18 +126,21 @@ class SharedTimeoutTest {
 
   /** A library computes the digest from the definition that it is given. */
   @Test
-  void librariesGetTheDefinitionWithoutItsTimeouts() {
+  void librariesGetTheDefinitionWithItsTimeouts() {
     var definition =
         TimedProducer.ORDER.replace("done", "after").replace("cart", "\"é\\\\u0000\\\"{\"")
             + "events: { noted: { 1: { const: { after: { 1s: x }, on: \"\\0\" } } } }";
     producer.register(definition);
-    var untimed = FlowType.parse(definition.getBytes(UTF_8)).withoutTimeouts();
+    var type = FlowType.parse(definition.getBytes(UTF_8));
     var call = "SELECT append_validated('A', 'order.placed', '{}', NULL, NULL, 1, NULL, %s)";
 
-    assertThat(producer.running.column(call.formatted("NULL"))).containsExactly(untimed.json());
-    assertThat(producer.running.column(call.formatted("'" + untimed.digest() + "'")))
+    assertThat(producer.running.column(call.formatted("NULL"))).containsExactly(type.json());
+    assertThat(producer.running.column(call.formatted("'" + type.digest() + "'")))
         .containsExactly("1");
     assertThat(producer.dueAt("A")).isPresent();
+    assertThat(producer.running.column("SELECT count(untimed_digest) FROM flow_type"))
+        .as("the previous release prefers this column to the digest")
+        .containsExactly("0");
   }
 
   private static void pay(Connection connection, String flow) {

@@ -53,11 +53,6 @@ public record ClaimedEvent(
         eventId, flowId, digest, body, trace, committedAt, conflictsBefore, other);
   }
 
-  /** The same event with other times. */
-  public ClaimedEvent withTimes(Optional<Instant> committed, Optional<Instant> conflicts) {
-    return new ClaimedEvent(eventId, flowId, digest, body, trace, committed, conflicts, origin);
-  }
-
   /**
    * Where events are from: the producer says it, and the consumer is told.
    *

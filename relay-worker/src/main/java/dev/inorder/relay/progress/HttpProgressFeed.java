@@ -1,7 +1,7 @@
 package dev.inorder.relay.progress;
 
-import dev.inorder.event.Fields;
 import dev.inorder.event.SourceId;
+import dev.inorder.kit.service.Version;
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.peer.Reply;
 import dev.inorder.peer.ServiceClient;
@@ -24,7 +24,7 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
   /** A page of this size that times out is more likely to have met an outage than a slow link. */
   private static final int SMALL_PAGE = 16;
 
-  /** In a header, because a released producer refuses unknown parameters. */
+  /** Without this header, a producer of release 0.5 holds back erasures and bases. */
   private static final Map<String, String> CAPABILITIES =
       Map.of("Inorder-Capabilities", "deletion");
 
@@ -46,8 +46,13 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
   @Override
   public Position position() {
     var reply = producer.get(PATH, HttpOutbox.LONGEST_REQUEST).requireOk("the producer");
-    return position(
-        reply, reply.fields().spelled("source", SourceId.RULE, SourceId::parse), bookmark(reply));
+    var position =
+        position(
+            reply,
+            reply.fields().spelled("source", SourceId.RULE, SourceId::parse),
+            bookmark(reply));
+    requireMember(reply, "bookmark", "the producer");
+    return position;
   }
 
   @Override
@@ -61,8 +66,9 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
           shrinkingOnTimeout(() ->
               consumer.get(
                   PATH + query + meant(), headers, patience.plus(HttpOutbox.LONGEST_REQUEST)));
-      return new Changes(
-          cursor(reply.requireOk("the consumer"), "next"), reply.text(), bookmark(reply));
+      var next = cursor(reply.requireOk("the consumer"), "next");
+      requireMember(reply, "capabilities", "the consumer");
+      return new Changes(next, reply.text(), bookmark(reply));
     } catch (PeerFailed e) {
       if (consumer.isClosed()) {
         return new Changes(since.text(), "", Optional.empty());
@@ -81,15 +87,6 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
     pageSize = Math.clamp(reply.isTooLarge() ? pageSize / 2 : pageSize + 1, 1, FULL_PAGE);
     return position(
         reply.requireOk("the producer"), since.source(), changes.bookmark().or(since::bookmark));
-  }
-
-  /** Whether the producer holds typed events until it is given the consumer's progress. */
-  public boolean holdsTypedEvents() {
-    return producer
-        .get(PATH, HttpOutbox.LONGEST_REQUEST)
-        .body()
-        .flatMap(body -> Fields.ofAnswer(body).flag("holds_typed_events"))
-        .orElse(false);
   }
 
   private Reply shrinkingOnTimeout(Supplier<Reply> call) {
@@ -119,6 +116,13 @@ public final class HttpProgressFeed implements ProgressFeed, AutoCloseable {
       Reply reply, Optional<SourceId> source, Optional<String> bookmark) {
     boolean isAwaited = reply.fields().flag("awaited").orElse(false);
     return new Position(cursor(reply, "position"), source, isAwaited, bookmark);
+  }
+
+  /** The previous release always sends this member. */
+  private static void requireMember(Reply reply, String name, String peer) {
+    if (!reply.fields().has(name)) {
+      throw new PeerFailed(Version.tooOld(peer));
+    }
   }
 
   private static Optional<String> bookmark(Reply reply) {

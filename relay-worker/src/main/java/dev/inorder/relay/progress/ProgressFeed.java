@@ -22,8 +22,7 @@ public interface ProgressFeed {
    * @param source whose events are meant, where the producer says so
    * @param isAwaited whether the producer is to be told at once what there is, also where nothing
    *     changed
-   * @param bookmark the one that the producer stores for the consumer; empty if it is of release
-   *     0.3
+   * @param bookmark the one that the producer stores for the consumer
    */
   record Position(
       String text, Optional<SourceId> source, boolean isAwaited, Optional<String> bookmark) {}

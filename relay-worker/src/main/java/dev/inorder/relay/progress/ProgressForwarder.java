@@ -36,9 +36,6 @@ public final class ProgressForwarder {
   /** Where to go on, while changes come; after a pause the producer is asked anew. */
   private Optional<Position> position = Optional.empty();
 
-  /** The producer is also asked at this time, because a released replica of it drops bookmarks. */
-  private long askAt = System.nanoTime() + PATIENCE.toNanos();
-
   /** Where another relay had left the producer, while this one stands by. */
   private Optional<String> otherAt = Optional.empty();
 
@@ -50,10 +47,6 @@ public final class ProgressForwarder {
 
   /** Carries once, and says how long to wait before the next time. */
   public Duration step() {
-    if (System.nanoTime() - askAt >= 0) {
-      position = Optional.empty();
-      askAt = System.nanoTime() + PATIENCE.toNanos();
-    }
     try {
       var since = position.isPresent() ? position.get() : feed.position();
       if (otherAt.filter(last -> !last.equals(since.text())).isPresent()) {

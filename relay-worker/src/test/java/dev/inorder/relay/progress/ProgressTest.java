@@ -2,6 +2,7 @@ package dev.inorder.relay.progress;
 
 import static dev.inorder.relay.transport.http.ScriptedServer.contact;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inorder.relay.delivery.RelayEvent;
 import dev.inorder.relay.delivery.RelayEvent.ProgressCarried;
@@ -37,7 +38,9 @@ class ProgressTest {
         kept = producerStatus == 200 && isInTurn ? changed : kept;
         isAwaited &= asked.path().equals("/progress");
         return Answer.json(
-            producerStatus, "{\"position\":\"%s\",\"awaited\":%s}".formatted(kept, isAwaited));
+            producerStatus,
+            "{\"position\":\"%s\",\"awaited\":%s,\"bookmark\":\"none\"}"
+                .formatted(kept, isAwaited));
       });
   private final ScriptedServer consumer =
       new ScriptedServer(ignored -> Answer.json(consumerStatus, changes()));
@@ -159,7 +162,7 @@ class ProgressTest {
   }
 
   @Test
-  void aSideThatIsTooOldToKnowOfProgressIsLeftAloneForLong() {
+  void hiddenRouteIsRetriedWithALongBackoff() {
     consumerStatus = 404;
     var pause = Duration.ZERO;
     for (int step = 0; step < 12; step++) {
@@ -167,6 +170,19 @@ class ProgressTest {
     }
     assertThat(pause).isGreaterThanOrEqualTo(Duration.ofSeconds(15));
     assertThat(events).allMatch(ProgressFailed.class::isInstance);
+  }
+
+  @Test
+  void servicesThatAreTooOldAreRefusedWithTheUpgradeStep() {
+    try (var old =
+            new ScriptedServer(ignored -> Answer.json(200, "{\"position\":\"\",\"next\":\"\"}"));
+        var oldFeed =
+            new HttpProgressFeed(contact(old.url()), contact(old.url()), Optional::empty)) {
+      assertThatThrownBy(oldFeed::position)
+          .hasMessageContainingAll("the producer is too old", "upgrade them");
+      assertThatThrownBy(() -> oldFeed.changes(feed.position(), Duration.ZERO))
+          .hasMessageContainingAll("the consumer is too old", "upgrade them");
+    }
   }
 
   @Test
@@ -196,7 +212,7 @@ class ProgressTest {
   /** With white space and members that no relay knows. */
   private String changes() {
     return """
-    {"applied" : [{"flow_id":"\\u0041","seq":3}],  "stalls":[], "next":"%s","newer":1.0}%s\
+    {"applied" : [{"flow_id":"\\u0041","seq":3}],  "stalls":[], "next":"%s","capabilities":[],"newer":1.0}%s\
     """
         .formatted(changed, white);
   }

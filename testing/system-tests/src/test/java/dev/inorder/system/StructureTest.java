@@ -104,7 +104,7 @@ class StructureTest {
 
   /** The classes in these packages that do not handle an ordinary event. */
   private static final String BESIDE_THE_PATH =
-      "ReaderRoutes|OutboxRoutes|Progress(Routes|Store)|ChangesJson|PairingStore|OldPeerCheck";
+      "ReaderRoutes|OutboxRoutes|Progress(Routes|Store)|ChangesJson|PairingStore";
 
   private static final DescribedPredicate<JavaClass> MAIN_PATH =
       resideInAnyPackage(

@@ -12,7 +12,7 @@ import java.util.UUID;
 /**
  * The leases in PostgreSQL's table {@code subscription}, timed by the server's clock. One that ends
  * too far ahead is from before a backward step of that clock, and has expired. Each renewal also
- * reports what its owner has in flight, except in release 0.4.
+ * reports what its owner has in flight.
  */
 public final class SqlSenderLeases implements SenderLeases {
   private static final String HAS_DRAINED =
@@ -32,9 +32,9 @@ public final class SqlSenderLeases implements SenderLeases {
 
   private static final String FIND =
       """
-      SELECT lease_owner IS NULL OR %s AS is_quiet, reported_by = lease_owner AS is_reported, reported_pause = paused_at AS has_seen_pause,
+      SELECT lease_owner IS NULL OR %s AS is_quiet,  reported_pause = paused_at AS has_seen_pause,
         in_flight, CAST(now_ms - date_part('epoch', lease_until) * 1000 AS bigint) AS ended_ago,
-        CAST(now_ms - coalesce(date_part('epoch', lost_lease_until) * 1000, 0) AS bigint) AS lost_ago, CAST(now_ms - paused_at AS bigint) AS paused_ago
+        CAST(now_ms - coalesce(date_part('epoch', lost_lease_until) * 1000, 0) AS bigint) AS lost_ago
       FROM subscription, (SELECT date_part('epoch', clock_timestamp()) * 1000 AS now_ms) AS clock WHERE id = ?\
       """
           .formatted(HAS_DRAINED);
@@ -48,34 +48,24 @@ public final class SqlSenderLeases implements SenderLeases {
    * @param lostAgo when the lease of the last owner that did not release it ended
    */
   private record Lease(
-      boolean isQuiet,
-      boolean isReported,
-      boolean hasSeenPause,
-      long inFlight,
-      long endedAgo,
-      long lostAgo,
-      long pausedAgo) {
+      boolean isQuiet, boolean hasSeenPause, long inFlight, long endedAgo, long lostAgo) {
     static Lease read(Row row) {
       return new Lease(
           row.flag("is_quiet"),
-          row.flag("is_reported"),
           row.flag("has_seen_pause"),
           row.integer("in_flight"),
           row.integer("ended_ago"),
-          row.integer("lost_ago"),
-          row.integer("paused_ago"));
+          row.integer("lost_ago"));
     }
 
     /** No request starts after the end of a lease, and none outlasts its timeout. */
     List<Activity> activity(Duration timeout) {
       List<Activity> found = new ArrayList<>();
       long lastStartAgo = lostAgo < 0 ? Long.MAX_VALUE : lostAgo;
-      if (!isQuiet && isReported && endedAgo < 0) {
+      if (!isQuiet && endedAgo < 0) {
         found.add(hasSeenPause ? new Activity.InFlight(inFlight) : new Activity.UninformedSender());
       } else if (!isQuiet) {
-        // A running replica of release 0.4 polls for a pause several times within one lease.
-        long stoppedAgo = isReported ? endedAgo : Math.max(endedAgo, pausedAgo - LEASE.toMillis());
-        lastStartAgo = Math.min(lastStartAgo, stoppedAgo);
+        lastStartAgo = Math.min(lastStartAgo, endedAgo);
       }
       if (lastStartAgo < timeout.toMillis()) {
         found.add(new Activity.SilentSender(timeout.minusMillis(lastStartAgo)));

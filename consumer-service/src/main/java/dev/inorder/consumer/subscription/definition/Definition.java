@@ -95,11 +95,6 @@ public record Definition(
       return hasTombstones ? json.put("tombstones", true) : json;
     }
 
-    /** Whether release 0.4 would publish other records. */
-    boolean extendsRecords() {
-      return hasTombstones || !headers.isEmpty();
-    }
-
     @Override
     public boolean isSameEndpoint(Destination destination) {
       return destination instanceof Kafka other && topic.equals(other.topic);

@@ -15,8 +15,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * One subscription's skips in the table {@code act}. Release 0.4 records only the subscription's
- * name, so such a skip counts if it is no older than the subscription.
+ * One subscription's skips in the table {@code act}. A skip that predates the column {@code
+ * subscription_id} has only the subscription's name, and counts if it is no older than the
+ * subscription.
  */
 public record SkipTable(Subscription subscription) {
   private static final String IS_OWN =
@@ -31,8 +32,8 @@ public record SkipTable(Subscription subscription) {
   public static final String OPEN = "act WHERE replayed_at IS NULL AND " + IS_LAST;
 
   /**
-   * Only a replay by release 0.4 leaves an earlier skip open, so many skips are not each checked
-   * for that.
+   * Only a replay that predates the column {@code replayed_at} has left an earlier skip open, so
+   * many skips are not each checked for that.
    */
   private static final String COUNT =
       """
@@ -140,7 +141,10 @@ public record SkipTable(Subscription subscription) {
     events.forEach(each -> setReplayed(tx, each.flow(), each.seq(), Optional.empty()));
   }
 
-  /** Ties the skips of release 0.4 to the ID, before the source forgets the subscription's name. */
+  /**
+   * Ties the skips that have only a name to the ID, before the source forgets the subscription's
+   * name.
+   */
   public void keepOverRename(Transaction tx) {
     tx.defer(KEEP, subscription.id(), createdAt());
   }

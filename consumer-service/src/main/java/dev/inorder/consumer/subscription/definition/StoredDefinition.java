@@ -6,16 +6,12 @@ import dev.inorder.consumer.subscription.definition.Definition.Kafka;
 import dev.inorder.consumer.subscription.definition.Definition.Webhook;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalDouble;
-import okhttp3.HttpUrl;
 
 /**
  * A definition as the JSON in the table {@code subscription}, with its secrets.
  *
- * <p>A replica of release 0.3 stops serving all subscriptions if one has an unknown member. So
- * {@code kafka} is stored as a webhook to a reserved host, which such a replica refuses and leaves
- * to the others (decision 0053). With headers or tombstones, the member {@code kafka} is stored as
- * well. Release 0.4 cannot read the two together, and so cannot publish incomplete records.
+ * <p>Release 0.5 stores {@code kafka} as a webhook to a reserved host, and writes that form again
+ * after a rollback.
  */
 final class StoredDefinition {
   private static final String KAFKA_HOST = "kafka.invalid";
@@ -39,14 +35,8 @@ final class StoredDefinition {
     var json = JsonNodeFactory.instance.objectNode();
     definition.kinds().forEach(json.putArray("kinds")::add);
     json.set("from", definition.fromJson());
-    definition
-        .webhook()
-        .or(() -> definition.kafka().map(StoredDefinition::asWebhook))
-        .ifPresent(hook -> write(hook, json.putObject("webhook")));
-    definition
-        .kafka()
-        .filter(Kafka::extendsRecords)
-        .ifPresent(kafka -> json.set("kafka", kafka.json()));
+    definition.webhook().ifPresent(hook -> write(hook, json.putObject("webhook")));
+    definition.kafka().ifPresent(kafka -> json.set("kafka", kafka.json()));
     definition.roles().forEach(role -> json.withArrayProperty("roles").add(role));
     return json.toString();
   }
@@ -58,11 +48,5 @@ final class StoredDefinition {
     member.put("temporary", hook.isTemporary());
     hook.headers().forEach((name, value) -> member.withObjectProperty("headers").put(name, value));
     hook.rateLimit().ifPresent(rate -> member.put("rate_limit", rate));
-  }
-
-  private static Webhook asWebhook(Kafka kafka) {
-    var url = HttpUrl.get("https://" + KAFKA_HOST + "/" + kafka.topic());
-    return new Webhook(
-        url, KAFKA_SECRETS, Map.of(), OptionalDouble.empty(), 1, kafka.timeout(), false);
   }
 }

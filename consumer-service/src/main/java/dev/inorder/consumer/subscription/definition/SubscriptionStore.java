@@ -10,8 +10,6 @@ import dev.inorder.event.Signature;
 import dev.inorder.event.Word;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect;
-import dev.inorder.storage.OldestRelease;
-import dev.inorder.storage.ReleaseNumber;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
@@ -31,13 +29,7 @@ import java.util.function.BiConsumer;
 public final class SubscriptionStore {
   public static final int LIMIT = 64;
 
-  /** What a database needs once it stores a replay with a filter that release 0.4 lacks. */
-  public static final OldestRelease REPLAY_FILTERS =
-      new OldestRelease(new ReleaseNumber(0, 5), "a resend, or a replay by skip, seq or time");
-
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final OldestRelease EXTENDED_RECORDS =
-      new OldestRelease(ReleaseNumber.of("0.5"), "a Kafka subscription with headers or tombstones");
 
   private static final String LIST =
       """
@@ -279,9 +271,6 @@ public final class SubscriptionStore {
   }
 
   private void write(Transaction tx, Subscription wanted, String action) {
-    if (wanted.definition().kafka().filter(Definition.Kafka::extendsRecords).isPresent()) {
-      database.requireRelease(tx, EXTENDED_RECORDS);
-    }
     tx.changeOne(
         PUT,
         wanted.name(),
@@ -383,19 +372,6 @@ public final class SubscriptionStore {
       String action, Subscription subscription, String events, Signature by) {
     return new AuditTable.Entry(
         action, "subscription " + subscription.name() + ", " + events, by.actor(), by.reason());
-  }
-
-  /** A running replica that knows neither history nor the newer filters of a replay. */
-  public Optional<String> olderReplica() {
-    return database.replicaBefore(REPLAY_FILTERS.number());
-  }
-
-  /** Keeps release 0.4 from starting, before a source stores a replay that it cannot read. */
-  public void requireReplayFilters() {
-    database.write(tx -> {
-      database.requireRelease(tx, REPLAY_FILTERS);
-      return true;
-    });
   }
 
   private void audit(Transaction tx, String action, Subscription subscription) {

@@ -5,7 +5,6 @@ import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.definition.Skip;
 import dev.inorder.consumer.subscription.definition.SkipTable;
 import dev.inorder.consumer.subscription.definition.Subscription;
-import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.queue.Replay.Withdrawn;
 import dev.inorder.event.FlowId;
 import dev.inorder.storage.Database;
@@ -128,19 +127,11 @@ public final class AccountingStore {
     return database.read(view -> ReplayTable.find(view, id).isPresent());
   }
 
-  /** Queues a small replay without storing it. Returns false if it has to be {@link #start}ed. */
-  public boolean queueAtOnce(Replay replay) {
-    return database.writeReadCommitted(tx -> lock.apply(tx).replayAtOnce(replay));
-  }
-
   /** Stores a replay for the subscription's runner. Returns false if another is still queueing. */
   public boolean start(Replay replay, Replay.Plan plan) {
     return database.writeReadCommitted(tx -> {
       var queue = lock.apply(tx);
       tx.lock("deletion");
-      if (replay.hasNewFilter()) {
-        database.requireRelease(tx, SubscriptionStore.REPLAY_FILTERS);
-      }
       SubscriptionFeedTable.setHasWork(tx, id, true);
       var events = events(tx);
       return queue

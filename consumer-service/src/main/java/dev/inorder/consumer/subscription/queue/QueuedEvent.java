@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param attempts how many have failed
  * @param sourceName that of its upstream, if it has one
  * @param isHistory false if a replay makes up for a miss or a skip; empty without a replay, or if
- *     release 0.4 queued it
+ *     its row predates that column
  * @param afterReplay the time of the replay whose history precedes it, if it was waiting anyway. To
  *     receivers it is no replayed event, because they may send no mail for one.
  */

@@ -101,11 +101,6 @@ public record Replay(
     }
   }
 
-  /** Whether it has a filter or an option that release 0.4 does not know. */
-  public boolean hasNewFilter() {
-    return isResend || only == Only.SKIPPED || !seqs.equals(Range.ALL) || !times.equals(Range.ALL);
-  }
-
   /** Whether it can deliver an event of a flow without the later ones. */
   public boolean mayOmitLatest(Subscription subscription) {
     return only != Only.ANY

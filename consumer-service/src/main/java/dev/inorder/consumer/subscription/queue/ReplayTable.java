@@ -10,11 +10,6 @@ import java.util.Optional;
 
 /** The table {@code subscription_replay} has the replays that are still queueing. */
 final class ReplayTable {
-  /**
-   * Release 0.4 would ignore the newer filters. With them, {@code only_flow} begins with this, so
-   * that it is no flow ID and that release fails instead.
-   */
-  private static final String UNREADABLE_IN_0_4 = "\t";
 
   private static final String FIND =
       """
@@ -38,7 +33,7 @@ final class ReplayTable {
    * A replay, and the event from which it continues backwards.
    *
    * @param left an estimate of the events that it has yet to queue
-   * @param startedAt empty unless this release has stored it
+   * @param startedAt empty if the row predates that column
    */
   record Job(Replay replay, String flow, long seq, long left, Optional<Instant> startedAt) {}
 
@@ -60,7 +55,8 @@ final class ReplayTable {
     var only = row.flag(7) ? Replay.Only.SKIPPED : Replay.Only.ANY;
     return new Replay(
         row.optionalText(1)
-            .map(flow -> flow.replaceFirst("^" + UNREADABLE_IN_0_4, ""))
+            // Release 0.5 stores some replays with a tab before the flow, or in its place.
+            .map(flow -> flow.replaceFirst("^\t", ""))
             .filter(flow -> !flow.isEmpty())
             .map(FlowId::new),
         List.of(row.text(2).split(" ", -1)),
@@ -73,11 +69,10 @@ final class ReplayTable {
   /** Returns false if the subscription already has a replay. */
   static boolean add(Transaction tx, long id, Job job, Instant now) {
     var replay = job.replay;
-    var flow = replay.flow().map(FlowId::value);
     return tx.change(
             ADD,
             id,
-            replay.hasNewFilter() ? Optional.of(UNREADABLE_IN_0_4 + flow.orElse("")) : flow,
+            replay.flow().map(FlowId::value),
             String.join(" ", replay.kinds()),
             replay.only() == Replay.Only.MISSED,
             replay.only() == Replay.Only.SKIPPED,

@@ -104,13 +104,6 @@ record SqlQueueFiller(
     return new SqlReplayPage(tx, subscription, now);
   }
 
-  /** Queues a small replay whole. Returns false, and queues nothing, if it has to wait its turn. */
-  boolean replayAtOnce(Replay replay) {
-    return ReplayTable.find(tx, subscription.id()).isEmpty()
-        && KindHistoryTable.find(tx, subscription.id()).absences().isEmpty()
-        && replayPage().queueWhole(replay, feed.position());
-  }
-
   /**
    * Records as missed the events of a removed kind that keep a flow failing, because no worker will
    * ever handle them. It does nothing if this replica's kinds are not those of the queue, because

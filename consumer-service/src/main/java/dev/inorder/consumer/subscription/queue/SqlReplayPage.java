@@ -34,9 +34,6 @@ import java.util.stream.Stream;
 final class SqlReplayPage {
   private static final int PAGE = 1_000;
 
-  /** How many effects a replay may search, and still be queued by its request. */
-  private static final int AT_ONCE = 10_000;
-
   private static final String FIRST_ROWS =
       """
       SELECT * FROM (
@@ -118,7 +115,7 @@ final class SqlReplayPage {
         AND seq >= (SELECT seq FROM subscription_event WHERE subscription = ?1 AND flow_id = own.flow_id ORDER BY seq LIMIT 1)\
       """;
 
-  /** A row without {@code earlier_state} was waiting anyway, or release 0.4 has queued it. */
+  /** A row without {@code earlier_state} was waiting anyway, or predates that column. */
   private static final String REPLAYED =
       " FROM subscription_event WHERE subscription = ?1 AND earlier_state IS NOT NULL AND flow_id ";
 
@@ -199,23 +196,6 @@ final class SqlReplayPage {
         event -> ReplayTable.move(tx, id, event.flow(), event.seq(), events.size()),
         () -> ReplayTable.delete(tx, id));
     return new Filled(QueueProgress.BEHIND, true);
-  }
-
-  /** Queues all of a replay, unless it is large or a worker holds one of its flows. */
-  boolean queueWhole(Replay replay, long read) {
-    tx.lock("deletion");
-    var stored = new SqlReplayEvents(tx, subscription, read);
-    var found = stored.next(stored.start(replay, 0), AT_ONCE + 1);
-    if (found.size() > AT_ONCE) {
-      return false;
-    }
-    var events = found.stream().filter(each -> each.isWantedBy(replay)).toList();
-    var firstRows = firstRows(events.stream().map(Candidate::flow));
-    if (!lock(firstRows).isEmpty()) {
-      return false;
-    }
-    insert(replay, events, firstRows.keySet(), "");
-    return true;
   }
 
   static boolean hasResent(Snapshot view, long id) {

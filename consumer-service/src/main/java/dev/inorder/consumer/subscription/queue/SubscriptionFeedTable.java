@@ -102,16 +102,10 @@ final class SubscriptionFeedTable {
                   """
                       .formatted(IS_HANDED_ON)));
 
-  private static final Sql IDS =
-      Sql.on(
-          "SELECT subscription FROM subscription_feed%s",
-          "", " UNION SELECT subscription FROM purged_queue");
+  private static final String IDS = "SELECT subscription FROM subscription_feed";
   private static final String DELETE = "DELETE FROM subscription_feed WHERE subscription = ?";
-  private static final String DELETE_ON_POSTGRES =
-      """
-      WITH bounds AS (DELETE FROM subscription_bound WHERE subscription = ?1)
-      DELETE FROM purged_queue WHERE subscription = ?1\
-      """;
+  private static final String DELETE_BOUNDS =
+      "DELETE FROM subscription_bound WHERE subscription = ?";
 
   private SubscriptionFeedTable() {}
 
@@ -244,13 +238,13 @@ final class SubscriptionFeedTable {
   }
 
   static List<Long> ids(Snapshot view) {
-    return view.list(IDS.in(view), row -> row.integer(1));
+    return view.list(IDS, row -> row.integer(1));
   }
 
   static void delete(Transaction tx, long id) {
     tx.defer(DELETE, id);
     if (tx.dialect() == Dialect.POSTGRES) {
-      tx.defer(DELETE_ON_POSTGRES, id);
+      tx.defer(DELETE_BOUNDS, id);
     }
   }
 

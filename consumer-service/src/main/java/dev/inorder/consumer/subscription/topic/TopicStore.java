@@ -3,8 +3,6 @@ package dev.inorder.consumer.subscription.topic;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.event.Signature;
 import dev.inorder.storage.Database;
-import dev.inorder.storage.OldestRelease;
-import dev.inorder.storage.ReleaseNumber;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Transaction;
 import dev.inorder.storage.service.AuditTable;
@@ -16,9 +14,6 @@ import java.util.List;
  * poll. The rows belong to a subscription's ID, so they pass to its successor.
  */
 public record TopicStore(Database database, InstantSource clock) {
-  private static final OldestRelease UNUSED_PARTITIONS =
-      new OldestRelease(
-          ReleaseNumber.of("0.5"), "a Kafka subscription that leaves partitions unused");
 
   private static final String COLUMNS =
       "subscription, topic, cluster_id, topic_id, partitions, used_partitions";
@@ -71,9 +66,6 @@ public record TopicStore(Database database, InstantSource clock) {
         tx.change(FORGET, subscription.id(), name);
         if (found.exists()) {
           add(tx, new KnownTopic(subscription.id(), name, found, used));
-        }
-        if (used < found.partitions()) {
-          database.requireRelease(tx, UNUSED_PARTITIONS);
         }
         var act = decision.keepsPartitions() ? "keep_partitions" : "accept_topic";
         var subject = "subscription " + subscription.name() + ", " + each.describe();

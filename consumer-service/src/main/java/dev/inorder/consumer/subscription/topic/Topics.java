@@ -224,7 +224,8 @@ public final class Topics implements AutoCloseable {
   public Map<String, Long> lags(Subscription subscription, String group) {
     var definition = subscription.definition();
     var kafka = definition.kafka().orElseThrow();
-    // These include the topics that release 0.4 has written to, and those that a restore has
+    // These include the topics that were written to before topics were remembered, and those that a
+    // restore has
     // forgotten.
     return brokers()
         .lags(

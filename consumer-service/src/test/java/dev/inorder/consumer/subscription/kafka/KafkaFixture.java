@@ -86,10 +86,6 @@ abstract class KafkaFixture extends SubscriptionFixture {
     });
   }
 
-  String oldestRelease() {
-    return consumer.tables().rows("SELECT oldest_release FROM identity").toString();
-  }
-
   void awaitText(String pointer, String... parts) {
     eventually(() -> assertThat(status("events").at(pointer).asText()).contains(parts));
   }

@@ -65,7 +65,6 @@ class OwnRecordsTest extends KafkaFixture {
     assertThat(records.getLast().headers()).isEqualTo(records.get(1).headers());
     assertThat(status("events").at("/kafka/headers/eventType").asText()).isEqualTo("{name}");
     assertThat(status("events").at("/kafka/tombstones").asBoolean()).isTrue();
-    assertThat(oldestRelease()).contains("0.5");
   }
 
   @Test
@@ -73,7 +72,6 @@ class OwnRecordsTest extends KafkaFixture {
     publishTo("log");
     apply(logged("A", 1));
     awaitHandled("events");
-    assertThat(oldestRelease()).contains("0.4");
 
     subscribe(
         "events",
@@ -82,7 +80,6 @@ class OwnRecordsTest extends KafkaFixture {
     awaitHandled("events");
 
     assertThat(log.records()).extracting(it -> header(it, "a")).containsExactly("", "b");
-    assertThat(oldestRelease()).contains("0.5");
   }
 
   @Test

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
 @Tag("proof")
 class PostgresPublishingTest extends KafkaFixture {
-  /** From the manual of release 0.4. */
+  /** A reader that orders records by their seq and time. */
   private static final String RELEASED_TABLE =
       "CREATE TABLE seen (source text PRIMARY KEY, seq bigint NOT NULL, time timestamptz)";
 

@@ -55,7 +55,6 @@ class TopicChangeTest extends KafkaFixture {
         .singleElement()
         .asString()
         .contains("has 7 partitions", "tester");
-    assertThat(oldestRelease()).contains("0.4");
   }
 
   @Test
@@ -72,7 +71,6 @@ class TopicChangeTest extends KafkaFixture {
     awaitHandled("events");
     requireSpread(2, 4);
     awaitChangedTopics(0);
-    assertThat(oldestRelease()).contains("0.5");
 
     assertThat(accept("partitions", "").path("code").asText()).isEqualTo("not_paused");
     act("events/pause", "");

@@ -196,7 +196,7 @@ class LostSubscriptionTest extends KindFixture {
     subscribe("other", (wasInBackup ? "\"from\":\"beginning\"," : "") + receiver.webhook(""));
     awaitHandled("other");
     consumer.close();
-    // The other subscription becomes one that release 0.3 has created under the lost name.
+    // The other subscription becomes one without a creation time, under the lost name.
     var first = consumer.tables();
     first.change("DELETE FROM subscription WHERE name = 's'");
     first.change("DELETE FROM deleted_subscription");
@@ -225,11 +225,8 @@ class LostSubscriptionTest extends KindFixture {
     loseQueues(consumer.tables());
   }
 
-  /** Unlike a deletion, a restore fires no trigger. */
   private void loseQueues(Tables tables) {
-    tables.change(
-        "DELETE FROM subscription_feed"
-            + (engine == Engine.POSTGRES ? "; DELETE FROM purged_queue" : ""));
+    tables.change("DELETE FROM subscription_feed");
   }
 
   private String metrics() {

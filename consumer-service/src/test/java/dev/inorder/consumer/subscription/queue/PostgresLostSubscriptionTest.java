@@ -2,24 +2,19 @@ package dev.inorder.consumer.subscription.queue;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.storage.postgres.PostgresDatabase;
-import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Another replica, which may be of release 0.3, acts before a loss is recorded. */
+/** Another replica acts before a loss is recorded. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
 @Tag("proof")
 class PostgresLostSubscriptionTest extends KindFixture {
@@ -29,7 +24,7 @@ class PostgresLostSubscriptionTest extends KindFixture {
   }
 
   @Test
-  void purgedQueueIsMissedFromItsBeginning() {
+  void queueThatWasPurgedBeforeTheUpgradeIsMissedFromItsBeginning() {
     var second = addSecondSource();
     var tables = consumer.tables().beside(OTHER_SOURCE);
     applyTo(second, logged("A", 1));
@@ -40,7 +35,12 @@ class PostgresLostSubscriptionTest extends KindFixture {
 
     consumer.close();
     consumer.tables().change("TRUNCATE subscription, subscription_feed CASCADE");
-    tables.change("DELETE FROM subscription_event; DELETE FROM subscription_feed");
+    tables.change(
+        """
+        INSERT INTO purged_queue (subscription, position, named_at, subscription_name)
+        SELECT subscription, (SELECT min(after_position) FROM subscription_kind), named_at, subscription_name FROM subscription_feed;
+        DELETE FROM subscription_event; DELETE FROM subscription_feed; UPDATE identity SET schema_version = 25
+        """);
 
     start(InstantSource.system());
     eventually(() ->
@@ -51,17 +51,6 @@ class PostgresLostSubscriptionTest extends KindFixture {
     awaitStatus("s", "/missed", 2);
     assertThat(consumer.get("/missed").body().findValuesAsText("last_seq"))
         .containsExactly("2", "3");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"extended", "simple"})
-  void releasedReplicaCannotAdoptARestoreInEitherQueryMode(String mode) throws SQLException {
-    try (var connection =
-            DriverManager.getConnection(settings.get("CONSUMER_DB") + "&preferQueryMode=" + mode);
-        var statement = connection.prepareStatement("UPDATE identity SET cluster = ?")) {
-      statement.setString(1, "7000000000000000001-5-16384");
-      assertThatThrownBy(statement::execute).hasMessageContaining("upgrade_this_replica");
-    }
   }
 
   @Test

@@ -3,7 +3,6 @@ package dev.inorder.consumer.subscription.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.inorder.event.FlowId;
 import dev.inorder.fixtures.Engine;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +11,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A webhook subscription's idleness, its skips, the replay's filters, and cancelling. */
 @ParameterizedClass
@@ -67,7 +68,6 @@ class ReplayControlTest extends KindFixture {
     assertThat(receiver.steps()).endsWith("A3", "A2");
     assertThat(status("s").has("skipped")).isFalse();
     assertThat(act("s/replay", ",'skipped':true").path("result").asText()).isEqualTo("unchanged");
-    assertThat(oldestRelease()).isEqualTo("0.4");
   }
 
   @Test
@@ -151,7 +151,7 @@ class ReplayControlTest extends KindFixture {
   }
 
   @Test
-  void skipByThePreviousReleaseFollowsARenameButNotItsName() {
+  void skipWithoutAnIdFollowsARenameButNotItsName() {
     kinds("log.*");
     skipSecondOfThree("A", "");
     consumer.tables().change("UPDATE act SET subscription_id = NULL");
@@ -185,18 +185,22 @@ class ReplayControlTest extends KindFixture {
         .contains("/last_seq", "/since", "/skipped");
   }
 
-  @Test
-  void storedReplayKeepsItsFilterAndIsUnreadableForThePreviousRelease() {
-    applyLongFlow(10_400);
+  /** The previous release stores such a replay with a tab before its flow. */
+  @ParameterizedTest
+  @ValueSource(strings = {"only_flow", "'\t'", "'\tA'"})
+  void storedReplayKeepsItsFilterOverARestart(String storedFlow) {
+    applyLongFlow(400);
     kinds("log.*");
     failQueueingOfSeq(2);
 
     act("s/replay", ",'first_seq':2,'last_seq':3,'resend':true");
 
-    assertThat(oldestRelease()).isEqualTo("0.5");
-    assertThat(consumer.tables().rows("SELECT only_flow FROM subscription_replay"))
-        .singleElement()
-        .matches(flow -> !flow.isEmpty() && FlowId.parse(flow).isEmpty());
+    assertThat(
+            consumer
+                .tables()
+                .rows("SELECT count(*) FROM subscription_replay WHERE only_flow IS NULL"))
+        .containsExactly("1");
+    consumer.tables().change("UPDATE subscription_replay SET only_flow = " + storedFlow);
     restart();
     allowQueueing();
     awaitHandled("s");
@@ -292,10 +296,6 @@ class ReplayControlTest extends KindFixture {
 
   private List<String> skips(String name, String query) {
     return consumer.get("/subscriptions/" + name + "/skipped" + query).items("items", "flow_id");
-  }
-
-  private String oldestRelease() {
-    return consumer.tables().rows("SELECT oldest_release FROM identity").getFirst();
   }
 
   private static List<Integer> counts(JsonNode body, String... members) {

@@ -69,15 +69,12 @@ class ReplicaWebhookTest extends SubscriptionFixture {
   void requestsOfASilentOrLostReplicaCountUntilTheirTimeout() {
     subscribe("mail", receiver.webhook(",\"timeout_ms\":120000"));
     var tables = consumer.tables();
-    // Release 0.4 holds a lease without a report.
-    var lease = "UPDATE subscription SET lease_owner = 'old', lease_until = now() + interval '9 s'";
-    tables.change(lease);
-
-    assertThat(act("mail/pause", "").at("/waiting_for/0/left_ms").asLong()).isGreaterThan(100_000);
-    tables.change(lease + ", paused_at = paused_at - 125000");
-    assertThat(status("mail").path("idle").asBoolean()).isTrue();
+    tables.change(
+        "UPDATE subscription SET lease_owner = 'old', lease_until = now() + interval '9 s'");
+    assertThat(act("mail/pause", "").path("idle").asText()).isEqualTo("false");
 
     tables.change("UPDATE subscription SET lease_until = now()");
+    awaitStatus("mail", "/waiting_for/0/type", "timeout");
     act("mail/resume", "");
     eventually(() ->
         assertThat(tables.rows("SELECT lease_owner FROM subscription")).doesNotContain("old"));

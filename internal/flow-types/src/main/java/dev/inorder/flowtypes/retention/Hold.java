@@ -20,8 +20,6 @@ public record Hold(By by, String name) {
     DIVERGED,
     /** The flow's state cannot be worked out without its type. */
     UNKNOWN_TYPE,
-    /** The relay or its consumer does not know erasures. */
-    UPGRADE,
     /** The producer has yet to remove its own copies. */
     PRODUCER;
 
@@ -38,7 +36,6 @@ public record Hold(By by, String name) {
       case RESTORED -> "a restore";
       case DIVERGED -> "diverged flows";
       case UNKNOWN_TYPE -> "an unknown flow type";
-      case UPGRADE -> "an old relay or consumer";
       case PRODUCER -> "the producer";
       case READER, SUBSCRIPTION -> name.isEmpty() ? "a " + by.word() : by.word() + " " + name;
     };
@@ -60,7 +57,6 @@ public record Hold(By by, String name) {
       case DIVERGED ->
           "The consumer applied other events than these. Compare the databases with the command check.";
       case UNKNOWN_TYPE -> "The definition of their type is missing. Register it.";
-      case UPGRADE -> "Upgrade the relay and its consumer.";
       case PRODUCER -> "They are about to get their numbers in the feed. The hold then ends.";
     };
   }

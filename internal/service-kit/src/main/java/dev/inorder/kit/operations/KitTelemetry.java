@@ -2,7 +2,6 @@ package dev.inorder.kit.operations;
 
 import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.kit.http.server.HttpEvent;
-import dev.inorder.kit.service.OldPeer;
 import dev.inorder.kit.service.Version;
 import dev.inorder.kit.tracing.Tracing;
 import io.micrometer.core.instrument.Counter;
@@ -14,15 +13,12 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ObjLongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Turns what happens in the kit into log lines and metrics; the one place that does. */
 public final class KitTelemetry {
-  private static final int REMEMBERED_OLD_PEERS = 1_000;
 
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -53,7 +49,6 @@ public final class KitTelemetry {
   private final Logger log = LoggerFactory.getLogger("inorder");
   private final Logger serving = LoggerFactory.getLogger("inorder.serving");
   private volatile ObjLongConsumer<Meter> recordings = (meter, amount) -> {};
-  private final Set<OldPeer> oldPeers = ConcurrentHashMap.newKeySet();
   private final Runnable whenBroken;
   private final Optional<Tracing> tracing;
 
@@ -143,16 +138,6 @@ public final class KitTelemetry {
         log.error("the state of the database on disk is unknown; exiting", cause);
         whenBroken.run();
       }
-    }
-  }
-
-  /** Warns once for each peer and feature. */
-  public void on(OldPeer found) {
-    if (oldPeers.size() >= REMEMBERED_OLD_PEERS) {
-      oldPeers.clear();
-    }
-    if (oldPeers.add(found)) {
-      log.warn("{}", found.warning());
     }
   }
 

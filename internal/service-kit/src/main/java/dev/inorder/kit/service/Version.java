@@ -11,7 +11,19 @@ public final class Version {
   /** For example {@code 0.5.0}, or {@code 0.5.0-SNAPSHOT} before that release. */
   public static final String CURRENT = read();
 
+  /** The request header in which services and commands state their version. */
+  public static final String HEADER = "Inorder-Version";
+
+  /** What to do about a service or replica that is more than one release behind. */
+  public static final String UPGRADE_STEP =
+      "only adjacent releases run together, so stop all services and replicas, and upgrade them and the libraries together";
+
   private Version() {}
+
+  /** Why a service is refused whose response lacks what the previous release always sends. */
+  public static String tooOld(String peer) {
+    return "%s is too old for Inorder %s; %s".formatted(peer, CURRENT, UPGRADE_STEP);
+  }
 
   private static String read() {
     try (var in = Version.class.getResourceAsStream("version.txt")) {

@@ -27,7 +27,6 @@ public record Identity(String id, String origin, String cluster, long service, b
 
   /** Records a restore into the same cluster, which the cluster's name does not reveal. */
   Identity restoredInPlace(Transaction tx, Stamp stamp) {
-    // A consumer's schema refuses the statement of release 0.3, which has no WHERE clause.
     tx.changeOne("UPDATE identity SET cluster = ? WHERE one = 1", cluster + "-" + stamp.table());
     return read(tx);
   }

@@ -7,7 +7,6 @@ import dev.inorder.kit.database.StorageUnavailable;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Database.DiskUse;
 import dev.inorder.storage.OldestRelease;
-import dev.inorder.storage.ReleaseNumber;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.Snapshot;
@@ -247,11 +246,6 @@ public final class PostgresDatabase implements Database {
   @Override
   public void requireRelease(Transaction tx, OldestRelease needed) {
     monitor.releases().raise(tx, needed);
-  }
-
-  @Override
-  public Optional<String> replicaBefore(ReleaseNumber release) {
-    return read(view -> monitor.releases().replicaBefore(view, release));
   }
 
   @Override

@@ -105,6 +105,7 @@ record Setup(Schema schema, String url, Consumer<DatabaseEvent> events) {
         migrate(applied, tx::runScript);
       } else if (applied < schema.version()) {
         requireMayMigrate(tx, applied, home);
+        ddl().refuseOldReplicas(Optional.of(home.searchPath())).ifPresent(tx::runScript);
         events.accept(new DatabaseEvent.Migrating(home.describe(url), applied, schema.version()));
         upgrade(tx, connection, applied);
       }

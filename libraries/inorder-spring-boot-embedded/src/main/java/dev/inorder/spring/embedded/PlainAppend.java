@@ -30,7 +30,7 @@ final class PlainAppend {
       """
       SELECT digest, step ->> 'first' AS first, step ->> 'first_after' AS first_after, step ->> 'next' AS next, step ->> 'after' AS after
       FROM %s.flow_type, coalesce(jsonb_extract_path(rules, 'steps', ?), rules -> 'any_step') AS step
-      WHERE type = ? AND coalesce(untimed_digest, digest) = ? AND jsonb_exists(step -> 'versions', ?) IS NOT FALSE\
+      WHERE type = ? AND digest = ? AND jsonb_exists(step -> 'versions', ?) IS NOT FALSE\
       """;
 
   private final Map<StepKey, Step> steps = new ConcurrentHashMap<>();

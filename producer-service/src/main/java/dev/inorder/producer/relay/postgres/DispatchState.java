@@ -16,8 +16,7 @@ import java.util.stream.Stream;
  * The row of {@code dispatch_state}.
  *
  * @param isRestored whether the transaction IDs in the cursor and the outbox may be another
- *     server's
- * @param holdsTyped whether the cursor has passed over typed flows because they were held
+ *     server's, or the cursor may have passed over flows that were held back
  * @param leases the IDs of the claims that have not been reported
  * @param due by queue, a time before which none of its turns is ready; absent if it has none
  * @param askedAt when a relay last claimed, to within a few seconds
@@ -26,7 +25,6 @@ import java.util.stream.Stream;
 record DispatchState(
     long version,
     boolean isRestored,
-    boolean holdsTyped,
     CommitCursor cursor,
     List<String> leases,
     Map<Queue, Instant> due,
@@ -35,7 +33,7 @@ record DispatchState(
   /** More columns may be put in front of {@code FROM}. */
   static final String SELECT =
       """
-      SELECT version, written_by IS DISTINCT FROM xmin AS is_restored, holds_typed, cursor, array_to_string(leases, ' ') AS leases,
+      SELECT version, written_by IS DISTINCT FROM xmin OR holds_typed AS is_restored, cursor, array_to_string(leases, ' ') AS leases,
         ordinary_due, failing_due, alone_due, asked_at, failure %s
       FROM dispatch_state ORDER BY version DESC LIMIT 1\
       """;
@@ -46,14 +44,14 @@ record DispatchState(
   private static final String UPDATE =
       """
       UPDATE dispatch_state SET version = ?2, written_by = CASE ?3 WHEN 0 THEN pg_current_xact_id()::xid END,
-        holds_typed = ?4 = 1, cursor = ?5,
-        leases = ?6::text[], asked_at = ?7, failure = (?8::text[])[1],
+        holds_typed = false, cursor = ?4,
+        leases = ?5::text[], asked_at = ?6, failure = (?7::text[])[1],
         ordinary_due = (SELECT min(ready_at) FROM dispatch_turn
-          WHERE queue = 'ordinary' AND ready_at >= (?9::bigint[])[1]),
+          WHERE queue = 'ordinary' AND ready_at >= (?8::bigint[])[1]),
         failing_due = (SELECT min(ready_at) FROM dispatch_turn
-          WHERE queue = 'failing' AND ready_at >= (?9::bigint[])[2]),
+          WHERE queue = 'failing' AND ready_at >= (?8::bigint[])[2]),
         alone_due = (SELECT min(ready_at) FROM dispatch_turn
-          WHERE queue = 'alone' AND ready_at >= (?9::bigint[])[3])
+          WHERE queue = 'alone' AND ready_at >= (?8::bigint[])[3])
       WHERE version = ?1\
       """;
 
@@ -69,7 +67,6 @@ record DispatchState(
     return new DispatchState(
         row.integer("version"),
         row.flag("is_restored"),
-        row.flag("holds_typed"),
         CommitCursor.parse(row.text("cursor")),
         Stream.of(row.text("leases").split(" ", -1)).filter(id -> !id.isEmpty()).toList(),
         due,
@@ -88,7 +85,6 @@ record DispatchState(
         earlier.version,
         version,
         isRestored,
-        holdsTyped,
         cursor.toString(),
         new TextArray(leases),
         askedAt.toEpochMilli(),

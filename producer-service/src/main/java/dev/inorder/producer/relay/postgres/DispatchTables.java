@@ -25,8 +25,8 @@ import java.util.stream.Stream;
  *
  * <p>No flow is forgotten, because of each unsent event one of these holds: it is ahead of the
  * cursor, or still to be queued by {@link UnqueuedTable}; it is leased; its flow has a turn; or its
- * flow is quarantined or held, and the end of that is noticed here. Writers of events only insert,
- * and never take the lock.
+ * flow is quarantined, and the end of that is noticed here. Writers of events only insert, and
+ * never take the lock.
  */
 final class DispatchTables {
   /** How often it is written down that relays claim, if nothing else changes. */
@@ -43,8 +43,7 @@ final class DispatchTables {
   private static final String OPEN =
       DispatchState.SELECT.formatted(
           """
-          , (SELECT typed_events = 0 FROM consumer_position WHERE one = 1) AS must_hold_typed,
-          (SELECT min(position) FROM dispatch_wakeup) IS NOT NULL AS has_wakeups,
+          , (SELECT min(position) FROM dispatch_wakeup) IS NOT NULL AS has_wakeups,
           (SELECT sum(in_flight) FROM dispatch_turn WHERE in_flight > 0 AND ready_at + 0 > (SELECT ?)) AS in_flight,
           (SELECT min(ready_at) FROM dispatch_turn WHERE queue = 'ordinary' AND ready_at > (SELECT ?)) IS NOT NULL AS has_distant_turn,
           (SELECT true FROM outbox_unqueued WHERE one = 1) AS has_unqueued,
@@ -67,13 +66,12 @@ final class DispatchTables {
       ))\
       """;
 
-  /** Whether a claim might find more than one that saw a version, a cursor and a hold. */
+  /** Whether a claim might find more than one that saw a version and a cursor. */
   private static final String HAS_NEWS =
       """
       SELECT (SELECT max(version) FROM dispatch_state) <> ?5
         OR ?6 = 1 AND ((SELECT min(position) FROM dispatch_wakeup) IS NOT NULL OR (SELECT true FROM outbox_unqueued WHERE one = 1)
-          OR (SELECT 1 FROM %s LIMIT 1) IS NOT NULL)
-        OR ?7 = 1 AND (SELECT typed_events = 1 FROM consumer_position WHERE one = 1)\
+          OR (SELECT 1 FROM %s LIMIT 1) IS NOT NULL)\
       """
           .formatted(CommitCursor.UNREAD.formatted(""));
 
@@ -83,7 +81,6 @@ final class DispatchTables {
   final TurnTable turns;
   private final Opened opened;
   private boolean isRestored;
-  private boolean holdsTyped;
   private CommitCursor cursor;
   private Instant askedAt;
   private Optional<String> failure;
@@ -92,7 +89,6 @@ final class DispatchTables {
 
   private record Opened(
       DispatchState state,
-      boolean holdsTyped,
       boolean hasWakeups,
       long inFlight,
       boolean hasDistantTurn,
@@ -101,7 +97,6 @@ final class DispatchTables {
     static Opened read(Row row) {
       return new Opened(
           DispatchState.read(row),
-          row.flag("must_hold_typed"),
           row.flag("has_wakeups"),
           row.integer("in_flight"),
           row.flag("has_distant_turn"),
@@ -115,14 +110,9 @@ final class DispatchTables {
    *
    * @param next when a lease or a backoff ends
    */
-  record Seen(
-      long version,
-      CommitCursor cursor,
-      boolean holdsTyped,
-      boolean isFull,
-      Optional<Instant> next) {
+  record Seen(long version, CommitCursor cursor, boolean isFull, Optional<Instant> next) {
     boolean hasNews(Database database) {
-      var arguments = cursor.arguments(1, version, !isFull, holdsTyped && !isFull);
+      var arguments = cursor.arguments(1, version, !isFull);
       return database.peek(HAS_NEWS, row -> row.flag(1), arguments).orElseThrow();
     }
   }
@@ -140,7 +130,6 @@ final class DispatchTables {
     this.leases = new LeaseTable(tx, state.leases());
     this.turns = new TurnTable(tx, state);
     this.isRestored = state.isRestored();
-    this.holdsTyped = state.holdsTyped();
     this.cursor = state.cursor();
     this.askedAt = state.askedAt();
     this.failure = state.failure();
@@ -163,16 +152,13 @@ final class DispatchTables {
       askedAt = now;
     }
     if (isRestored) {
-      restart();
+      cursor = CommitCursor.START;
+      isChanged = true;
       if (tx.change(RENUMBER, RENUMBERED) == RENUMBERED) {
         return false;
       }
       isRestored = false;
     }
-    if (holdsTyped && !opened.holdsTyped) {
-      restart();
-    }
-    holdsTyped = opened.holdsTyped;
     if (opened.hasWakeups) {
       remember(Set.copyOf(tx.list(WAKE, row -> new FlowId(row.text(1)), WAKEUPS)));
     }
@@ -199,11 +185,6 @@ final class DispatchTables {
     return isQueueing;
   }
 
-  private void restart() {
-    cursor = CommitCursor.START;
-    isChanged = true;
-  }
-
   private boolean isFull() {
     return opened.inFlight >= Dispatch.IN_FLIGHT_LIMIT;
   }
@@ -211,10 +192,6 @@ final class DispatchTables {
   /** Records the late event at a position, unless that is 0, and returns the latest such event. */
   Optional<LateCommit> lateCommit(long position) {
     return position == 0 ? opened.late : LateMarkTable.add(tx, position, now).or(() -> opened.late);
-  }
-
-  boolean holdsTyped() {
-    return holdsTyped;
   }
 
   CommitCursor cursor() {
@@ -263,23 +240,15 @@ final class DispatchTables {
     boolean isNews = isChanged || turns.isChanged() || !leases.claims().equals(before.leases());
     long version = before.version() + (isNews ? 1 : 0);
     if (isNews || !askedAt.equals(before.askedAt())) {
-      new DispatchState(
-              version,
-              isRestored,
-              holdsTyped,
-              cursor,
-              leases.claims(),
-              turns.due(),
-              askedAt,
-              failure)
+      new DispatchState(version, isRestored, cursor, leases.claims(), turns.due(), askedAt, failure)
           .replace(tx, before);
     }
     if (opened.hasUnqueued && !isQueueing) {
-      return new Seen(version, cursor, holdsTyped, true, Optional.of(now.plus(WRITERS_POLL)));
+      return new Seen(version, cursor, true, Optional.of(now.plus(WRITERS_POLL)));
     }
     // The bounds in memory may be too early once turns are taken, which costs an empty claim.
     var times = Stream.concat(turns.due().values().stream(), leases.deadlines());
     var next = isFull() ? Optional.of(now.plus(NOTE)) : times.min(Comparator.naturalOrder());
-    return new Seen(version, cursor, holdsTyped, isFull(), next);
+    return new Seen(version, cursor, isFull(), next);
   }
 }

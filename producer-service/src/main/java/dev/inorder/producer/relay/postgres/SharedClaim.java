@@ -57,14 +57,13 @@ final class SharedClaim extends Batch {
           sum(octet_length(body)) OVER (ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes
         FROM unnest(?1::text[]) AS flow (id) LEFT JOIN LATERAL (
           SELECT position, seq FROM unsent WHERE flow_id = id AND %s
-          AND (?2 = 0 OR (SELECT type FROM flow_state WHERE flow_id = id) IS NULL)
           ORDER BY seq LIMIT %d
         ) AS head ON true LEFT JOIN LATERAL (
           SELECT event_id, body, traceparent, committed_at FROM outbox_log
           WHERE position = head.position OFFSET 0
         ) AS event ON true
-        LIMIT (SELECT ?3)
-      ) AS sized WHERE coalesce(bytes, 0) < ?4\
+        LIMIT (SELECT ?2)
+      ) AS sized WHERE coalesce(bytes, 0) < ?3\
       """
           .formatted(TurnTable.IS_NOT_QUARANTINED, Dispatch.SHARE);
 
@@ -225,7 +224,6 @@ final class SharedClaim extends Batch {
                     new FlowId(row.text("flow_id")),
                     row.optionalText("event_id").map(ignored -> OutboxTable.entry(row))),
             TextArray.of(flows, FlowId::value),
-            schedule.holdsTyped(),
             room,
             bytesLeft(upTo));
     Map<FlowId, Taken> taken = new HashMap<>();

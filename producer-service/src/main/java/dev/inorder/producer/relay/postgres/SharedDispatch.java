@@ -25,7 +25,6 @@ import dev.inorder.producer.relay.postgres.DispatchTables.Seen;
 import dev.inorder.producer.relay.postgres.LeaseTable.LeaseId;
 import dev.inorder.producer.relay.postgres.TurnTable.Turn;
 import dev.inorder.producer.store.QuarantineTable;
-import dev.inorder.producer.store.SqlTypedEventHold;
 import dev.inorder.storage.Database;
 import java.time.Duration;
 import java.time.Instant;
@@ -92,11 +91,6 @@ public final class SharedDispatch implements Dispatch {
 
   @Override
   public void committed() {
-    happened.raise();
-  }
-
-  @Override
-  public void capabilityChanged() {
     happened.raise();
   }
 
@@ -180,9 +174,7 @@ public final class SharedDispatch implements Dispatch {
           Math.toIntExact(Math.max(attempts, refusals)),
           turn.inFlight() > 0 && turn.readyAt().isAfter(now),
           silentSince(state, now),
-          state.failure(),
-          SqlTypedEventHold.isOn(view)
-              && SqlTypedEventHold.typedFlows(view, List.of(flow)).contains(flow));
+          state.failure());
     });
   }
 

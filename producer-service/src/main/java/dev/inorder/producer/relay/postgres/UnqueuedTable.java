@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 public final class UnqueuedTable {
   private static final Logger LOG = LoggerFactory.getLogger("inorder.producer");
 
-  /** A relay of release 0.3 cannot add the rows, so a recent one may still need them. */
+  /** A recent relay may still be at work through another replica, whose queue is then kept. */
   private static final Duration WITHOUT_RELAY = Duration.ofDays(1);
 
   private static final int PAGE = 10_000;
@@ -42,8 +42,7 @@ public final class UnqueuedTable {
       "UPDATE outbox_unqueued SET writers_below = pg_current_xact_id()";
 
   /**
-   * Claims read by transaction, so an event that already has a row moves behind its predecessors. A
-   * replica of release 0.3 may have delivered some events, which are then sent again.
+   * Claims read by transaction, so an event that already has a row moves behind its predecessors.
    */
   private static final String QUEUE =
       """

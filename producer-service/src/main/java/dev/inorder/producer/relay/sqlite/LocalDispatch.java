@@ -63,14 +63,6 @@ public final class LocalDispatch implements Dispatch {
   }
 
   @Override
-  public void capabilityChanged() {
-    synchronized (lock) {
-      scan.recheckHold();
-      happened.raise();
-    }
-  }
-
-  @Override
   public Claim claim(int most, Duration patience) throws InterruptedException {
     long seen = happened.last();
     var claim = UUID.randomUUID().toString();
@@ -109,10 +101,9 @@ public final class LocalDispatch implements Dispatch {
 
   @Override
   public DeliveryStatus delivery(FlowId flow) {
-    boolean isHeld = outbox.holdsTypedEvents() && outbox.typedFlows(Set.of(flow)).contains(flow);
     synchronized (lock) {
       return new DeliveryStatus(
-          turns.attempts(flow), turns.waits.hasInFlight(flow), silentSince(), failure, isHeld);
+          turns.attempts(flow), turns.waits.hasInFlight(flow), silentSince(), failure);
     }
   }
 

@@ -1,7 +1,5 @@
 package dev.inorder.producer.relay.sqlite;
 
-import static java.util.stream.Collectors.toSet;
-
 import dev.inorder.event.FlowId;
 import dev.inorder.producer.model.OutboxEntry;
 import dev.inorder.producer.relay.ClaimOrder;
@@ -28,26 +26,13 @@ final class OutboxScan {
   private final ClaimOrder fairness = new ClaimOrder();
   private long position;
 
-  /** Once false, the hold on typed events costs a claim nothing. */
-  private boolean mayHold = true;
-
   OutboxScan(Outbox outbox, FlowTurns turns) {
     this.outbox = outbox;
     this.turns = turns;
   }
 
-  /** Has the next claim read whether typed events are held. */
-  void recheckHold() {
-    mayHold = true;
-  }
-
   /** Leases as many events as there is capacity for. */
   List<OutboxEntry> fill(String claim, Instant until, int limit) {
-    if (mayHold && !outbox.holdsTypedEvents()) {
-      // Held flows were skipped and not remembered.
-      position = 0;
-      mayHold = false;
-    }
     var batch = new LocalBatch(claim, until, limit);
     fairness.fill(batch);
     return batch.entries();
@@ -75,7 +60,7 @@ final class OutboxScan {
     private void take(FlowId flow, int upTo) {
       int share = Math.min(Dispatch.SHARE, capacity(upTo));
       var unsent = outbox.toSend(flow, share);
-      if (unsent.isEmpty() || held(unsent).contains(flow)) {
+      if (unsent.isEmpty()) {
         turns.forget(flow);
         return;
       }
@@ -108,13 +93,12 @@ final class OutboxScan {
 
     /** Returns the flows that were passed over. */
     private Set<FlowId> offerAll(List<OutboxEntry> ahead) {
-      var held = held(ahead);
       Set<FlowId> passed = new HashSet<>();
       for (var entry : ahead) {
         if (isFull()) {
           break;
         }
-        if (held.contains(entry.flowId()) || !offer(entry)) {
+        if (!offer(entry)) {
           passed.add(entry.flowId());
         }
         position = entry.position();
@@ -146,13 +130,6 @@ final class OutboxScan {
     private boolean isFull() {
       return capacity(limit) <= 0;
     }
-  }
-
-  /** Judged as of the start of the claim, so that no flow is released between two of its events. */
-  private Set<FlowId> held(List<OutboxEntry> entries) {
-    return mayHold
-        ? outbox.typedFlows(entries.stream().map(OutboxEntry::flowId).collect(toSet()))
-        : Set.of();
   }
 
   private OutboxEntry withBody(OutboxEntry entry) {

@@ -17,14 +17,12 @@ import dev.inorder.relay.delivery.ReceiptRule;
 import dev.inorder.relay.transport.http.HttpOutbox.Fence;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -34,7 +32,6 @@ public final class HttpInbox implements Inbox, AutoCloseable {
   private final ServiceClient consumer;
   private final Optional<Supplier<SealingSecret>> secret;
   private final Fence fence;
-  private final HttpCommitTimes commitTimes = new HttpCommitTimes(InstantSource.system());
 
   public HttpInbox(Contact consumer, Fence fence) {
     this.fence = fence;
@@ -45,7 +42,7 @@ public final class HttpInbox implements Inbox, AutoCloseable {
   @Override
   public List<Receipt> deliver(List<ClaimedEvent> events, Duration longest) {
     long begin = System.nanoTime();
-    var reply = commitTimes.send(events, longest, this::postBatch);
+    var reply = postBatch(events, longest);
     if (reply.isTooLarge() && events.size() > 1) {
       List<Receipt> receipts = new ArrayList<>();
       int middle = events.size() / 2;
@@ -64,8 +61,7 @@ public final class HttpInbox implements Inbox, AutoCloseable {
 
   @Override
   public Receipt deliver(ClaimedEvent event, Duration longest) {
-    var reply =
-        commitTimes.send(List.of(event), longest, (one, left) -> post(one.getFirst(), left));
+    var reply = post(event, longest);
     if (reply.exceedsServiceLimit()) {
       return new Receipt(event, RelayWord.INVALID_EVENT);
     }
@@ -164,63 +160,5 @@ public final class HttpInbox implements Inbox, AutoCloseable {
     return values.stream()
         .map(each -> each.map(text -> "\"" + text + "\"").orElse("null"))
         .collect(joining(",", ",\"" + name + "\":[", "]"));
-  }
-
-  /**
-   * Sends events with their commit times, unless the consumer is too old for them. Such a consumer
-   * refuses the whole request before it writes anything, so the request is repeated without them.
-   */
-  static final class HttpCommitTimes {
-    /**
-     * How long they are left out then. The consumer may be upgraded, or be one replica of several.
-     */
-    static final Duration OMITTED_FOR = Duration.ofSeconds(5);
-
-    private final InstantSource clock;
-    private volatile Instant refusedAt = Instant.EPOCH;
-
-    HttpCommitTimes(InstantSource clock) {
-      this.clock = clock;
-    }
-
-    /** Makes up to three requests, within the timeout together. */
-    Reply send(
-        List<ClaimedEvent> events,
-        Duration timeout,
-        BiFunction<List<ClaimedEvent>, Duration, Reply> post) {
-      if (Duration.between(refusedAt, clock.instant()).abs().compareTo(OMITTED_FOR) < 0) {
-        return post.apply(without(events), timeout);
-      }
-      long begin = System.nanoTime();
-      var reply = post.apply(events, timeout);
-      if (refuses(reply, ClaimedEvent.CONFLICTS_BEFORE)
-          && events.stream().anyMatch(event -> event.conflictsBefore().isPresent())) {
-        var left = timeout.minusNanos(System.nanoTime() - begin);
-        var plain =
-            events.stream()
-                .map(event -> event.withTimes(event.committedAt(), Optional.empty()))
-                .toList();
-        return left.isPositive() ? send(plain, left, post) : reply;
-      }
-      if (!refuses(reply, ClaimedEvent.COMMITTED_AT)
-          || events.stream().allMatch(event -> event.committedAt().isEmpty())) {
-        return reply;
-      }
-      refusedAt = clock.instant();
-      var left = timeout.minusNanos(System.nanoTime() - begin);
-      return post.apply(without(events), left.toMillis() > 0 ? left : Duration.ofMillis(1));
-    }
-
-    private static boolean refuses(Reply reply, String member) {
-      return reply.status() == 400
-          && reply.text("code").equals(Optional.of("invalid_request"))
-          && reply.text().contains(member);
-    }
-
-    private static List<ClaimedEvent> without(List<ClaimedEvent> events) {
-      return events.stream()
-          .map(event -> event.withTimes(Optional.empty(), Optional.empty()))
-          .toList();
-    }
   }
 }

@@ -223,7 +223,7 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
         origin);
   }
 
-  /** An older producer sends none, and an unreadable one is no reason to fail the claim. */
+  /** An event may have none, and an unreadable one is no reason to fail the claim. */
   private static Optional<Instant> time(Fields event, String name) {
     return ifGiven(event, name, "must be a time", Timestamp::parse);
   }
@@ -237,7 +237,7 @@ public final class HttpOutbox implements Outbox, AutoCloseable {
   public interface Fence {
 
     /**
-     * The consumer's ID; nothing where a service is too old to pair.
+     * The consumer's ID; nothing if a proxy hides the routes for pairing.
      *
      * @throws PeerFailed if the producer does not deliver to it, or that is not known yet
      */

@@ -85,8 +85,8 @@ public final class HttpPairing implements Fence, AutoCloseable {
   }
 
   /**
-   * Why the consumer refuses the relay's token, if it does. No delivery may show that, because the
-   * producer holds typed events back until it has heard from the consumer.
+   * Why the consumer refuses the relay's token, if it does. Without events to deliver, nothing else
+   * shows that.
    */
   public Optional<String> tokenFault() {
     return tokenFault;
@@ -160,8 +160,8 @@ public final class HttpPairing implements Fence, AutoCloseable {
   }
 
   /**
-   * A member of a successful response. An older service, or a proxy that hides the route, has none.
-   * A lasting error is left to the request that follows, which knows what to make of it.
+   * A member of a successful response. A proxy that hides the route has none. A lasting error is
+   * left to the request that follows, which knows what to make of it.
    */
   private static Optional<String> text(Reply reply, String name) {
     if (reply.status() == 200) {

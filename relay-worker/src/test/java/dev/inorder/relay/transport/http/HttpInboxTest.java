@@ -13,14 +13,12 @@ import dev.inorder.event.SourceId;
 import dev.inorder.event.TraceParent;
 import dev.inorder.peer.PeerFailed;
 import dev.inorder.peer.PeerFailed.Kind;
-import dev.inorder.peer.ServiceClient;
 import dev.inorder.peer.ServiceClient.Contact;
 import dev.inorder.peer.ServiceClient.NoDelaySockets;
 import dev.inorder.relay.Events;
 import dev.inorder.relay.delivery.ClaimedEvent;
 import dev.inorder.relay.delivery.ClaimedEvent.Origin;
 import dev.inorder.relay.delivery.ClaimedEvent.Receipt;
-import dev.inorder.relay.transport.http.HttpInbox.HttpCommitTimes;
 import dev.inorder.relay.transport.http.ScriptedServer.Answer;
 import dev.inorder.relay.transport.http.ScriptedServer.Asked;
 import java.io.IOException;
@@ -29,13 +27,11 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,7 +123,7 @@ class HttpInboxTest {
 
   @Test
   void commitTimesGoBesideTheEventsWhereTheSignatureCoversThem() {
-    var events = List.of(EVENTS.get(0), EVENTS.get(1).withTimes(TIME, Optional.empty()));
+    var events = List.of(EVENTS.get(0), Events.withTimes(EVENTS.get(1), TIME, Optional.empty()));
     try (var server = new ScriptedServer(ignored -> accepted(events))) {
       var inbox = new HttpInbox(signed(server), Optional::empty);
       inbox.deliver(events, LONGEST);
@@ -140,56 +136,6 @@ class HttpInboxTest {
       assertThat(server.seals.getLast().holds(Instant.now(), query, body(server), List.of(SECRET)))
           .isTrue();
     }
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"committed_at", "conflicts_before"})
-  void releasedConsumerGetsTheEventsAgainWithoutCommitTimes(String unknown) {
-    var event = EVENTS.getFirst().withTimes(TIME, TIME);
-    var refusal =
-        Answer.problem(
-            400,
-            "{\"code\":\"invalid_request\",\"detail\":\"/%s is not a field of this object\"}"
-                .formatted(unknown));
-    try (var server =
-        new ScriptedServer(asked ->
-            asked.toString().contains(unknown)
-                ? refusal
-                : !asked.path().startsWith("/inbox/batch")
-                    ? Answer.json(202, element(event))
-                    : accepted(List.of(event)))) {
-      var batch = new HttpInbox(signed(server), Optional::empty).deliver(List.of(event), LONGEST);
-      var single = new HttpInbox(signed(server), Optional::empty).deliver(event, LONGEST);
-
-      assertThat(batch).containsExactly(new Receipt(event, RelayWord.ACCEPTED));
-      assertThat(single.result()).isEqualTo(RelayWord.ACCEPTED);
-      assertThat(server.asked).hasSize(4);
-      var query = unknown.equals("committed_at") ? "" : "committed_at=2026-01-02T03%3A04%3A05.000Z";
-      assertThat(server.seals.getLast().holds(Instant.now(), query, body(server), List.of(SECRET)))
-          .isTrue();
-    }
-  }
-
-  @Test
-  void commitTimesAreOfferedAgainSoonAfterARefusal() {
-    var now = new AtomicReference<>(Instant.now());
-    var times = new HttpCommitTimes(now::get);
-    var refusal = Answer.problem(400, "{\"code\":\"invalid_request\",\"detail\":\"committed_at\"}");
-    List<Boolean> offered = new ArrayList<>();
-    try (var server = new ScriptedServer(ignored -> refusal);
-        var client = new ServiceClient(contact(server.url()))) {
-      for (var later : List.of(Duration.ZERO, Duration.ofSeconds(1), HttpCommitTimes.OMITTED_FOR)) {
-        now.updateAndGet(time -> time.plus(later));
-        times.send(
-            List.of(EVENTS.getFirst().withTimes(TIME, Optional.empty())),
-            LONGEST,
-            (events, left) -> {
-              offered.add(events.getFirst().committedAt().isPresent());
-              return client.post("inbox", "{}", left);
-            });
-      }
-    }
-    assertThat(offered).containsExactly(true, false, false, true, false);
   }
 
   private static Contact signed(ScriptedServer server) {

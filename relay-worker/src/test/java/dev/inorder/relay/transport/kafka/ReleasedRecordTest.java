@@ -44,10 +44,10 @@ class ReleasedRecordTest {
   @Test
   void commitTimeTravelsInAHeader() {
     var event =
-        Events.step("A", 1)
-            .withTimes(
-                Optional.of(Instant.parse("2026-01-02T03:04:05Z")),
-                Optional.of(Instant.parse("2026-01-01T00:00:00Z")));
+        Events.withTimes(
+            Events.step("A", 1),
+            Optional.of(Instant.parse("2026-01-02T03:04:05Z")),
+            Optional.of(Instant.parse("2026-01-01T00:00:00Z")));
     var written = EventRecord.of(event, "inorder");
     var found = new ConsumerRecord<>("inorder", 0, 0, written.key(), written.value());
     written.headers().forEach(found.headers()::add);

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import dev.inorder.event.Base;
 import dev.inorder.event.FlowId;
@@ -122,32 +121,6 @@ class DeletionByRelayTest extends InProcessStack {
 
     awaitText(consumer, "/metrics", "inorder_inbox_backlog 0");
     awaitJson(consumer, "/overview", "'accepted':3,'applied':3");
-  }
-
-  @Test
-  void olderRelayGetsEverythingButTheErasure() throws Exception {
-    register(consumer, DOOR);
-    advance("A", "A1", "door.opened", "");
-    assertThat(act(producer, "/flows/A/erase", "")).contains("\"erasing\"");
-    var progress = get(consumer, "/progress").substring(4);
-    assertThat(post(producer, "/progress?after=", progress)).startsWith("200");
-
-    var claim = postJson(producer, "/outbox/claims", "{'max':10,'wait_ms':0}");
-    assertThat(claim).contains("A1").doesNotContain("@erased");
-    awaitJson(producer, "/flows/A", "'erasure_held_by':[{'by':'upgrade'},{'by':'producer'}]");
-    var id = new ObjectMapper().readTree(claim.substring(4));
-    post(consumer, "/inbox", id.at("/events/0/body").asText());
-    postJson(
-        producer,
-        "/outbox/receipts",
-        "{'claim':%s,'receipts':[{'event_id':'A1','result':'accepted','digest':%s}]}"
-            .formatted(id.path("claim"), id.at("/events/0/digest")));
-    assertThat(postJson(producer, "/outbox/claims", "{'max':10,'wait_ms':0}"))
-        .contains("\"events\":[]");
-
-    startRelay();
-    awaitJson(producer, "/flows/A", "'erasure':'erased'");
-    awaitJson(consumer, "/projection/A", "'erasure':'erased'");
   }
 
   @Test

@@ -121,7 +121,7 @@ class SchemaCommandIT extends StackTest {
         .isEqualTo("" + schemaOf("consumer").version());
   }
 
-  /** Loading only the rows of a dump from 0.4 leaves the new columns at their defaults. */
+  /** Loading only the rows of an older dump leaves the new columns at their defaults. */
   @Test
   void tablesWithTheIdentityOfAnOlderDumpAreUpgradedAgain() throws IOException {
     for (var service : SERVICES) {
@@ -278,7 +278,7 @@ class SchemaCommandIT extends StackTest {
       textBlock =
           """
           SELECT | producer                          | creates new tables; generate it with inorder schema producer --from
-          SELECT | producer --from=1                 | but this script upgrades version 1
+          UPDATE outbox.identity SET version = 1, schema_version = 1 | producer --from=2 | but this script upgrades version 2
           SELECT | consumer --schema=outbox          | belongs to another service than the consumer
           SELECT | consumer --schema=outbox --from=1 | belongs to another service than the consumer
           SELECT | consumer --from=1                 | the schema inbox is missing

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import dev.inorder.consumer.store.ConsumerSchema;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.PostgresServer;
+import dev.inorder.kit.service.ReleaseNumber;
 import dev.inorder.producer.store.ProducerSchema;
 import dev.inorder.storage.Compatibility;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect;
-import dev.inorder.storage.ReleaseNumber;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.Statements;
 import dev.inorder.storage.postgres.PostgresDatabase;
@@ -22,6 +22,7 @@ import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -45,8 +46,22 @@ class MigrationRulesTest {
    */
   private static final Map<String, String> HARMLESS =
       Map.of(
-          "trigger subscription_cursor.subscription_guard",
-          "It runs only after a setting that 0.4 never makes. See RollbackIT and ReleasedPackagesIT.");
+          "rows consumer_position.*",
+              "The flags get the values that 0.5 sets for its own consumer. See RollbackIT.",
+          "rows flow_type.*",
+              "Only untimed_digest changes, to the NULL that 0.5 expects. See RollbackIT.",
+          "rows purged_queue.*",
+              "Its rows become queues, which 0.5 examines too. See PostgresLostSubscriptionTest.",
+          "rows subscription_feed.*", "These are the same rows.");
+
+  /** What a migration drops because the latest release no longer uses it. */
+  private static final Set<String> UNUSED =
+      Set.of(
+          "constraint identity.upgrade_this_replica_after_a_restore",
+          "trigger subscription_feed.subscription_purge",
+          "function -.subscription_purge",
+          // It loses only its default, and 0.5 always writes it.
+          "column effect.may_follow_restore");
 
   private static final List<String> RELEASED =
       List.of(
@@ -131,11 +146,14 @@ class MigrationRulesTest {
       assertThat(upgraded.required()).isLessThanOrEqualTo(known);
     }
     assertThat(released.endangeredBy(scripts.toString(), SchemaParts.of(url)))
-        .as("changes that may break %s, and are not listed as harmless", PREVIOUS)
-        .allMatch(part -> HARMLESS.containsKey(part.label()));
+        .as("changes that may break %s, and are not listed as harmless or unused", PREVIOUS)
+        .allMatch(part -> HARMLESS.containsKey(part.label()) || UNUSED.contains(part.label()));
   }
 
-  /** {@code pg_restore --clean} with a dump from 0.4 drops the trigger, and leaves its function. */
+  /**
+   * {@code pg_restore --clean} with a dump from before the trigger drops it, and leaves its
+   * function.
+   */
   @Test
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
   void repeatedMigrationRestoresTheTriggerThatGuardsBatches() throws SQLException {

@@ -13,10 +13,10 @@ import dev.inorder.fixtures.FreePort;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.fixtures.kafka.KafkaBroker;
 import dev.inorder.fixtures.kafka.ScratchTopic;
+import dev.inorder.kit.service.ReleaseNumber;
 import dev.inorder.launcher.stack.NodeProcess;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.OldestRelease;
-import dev.inorder.storage.ReleaseNumber;
 import dev.inorder.storage.postgres.PostgresDatabase;
 import dev.inorder.storage.sqlite.SqliteDatabase;
 import dev.inorder.system.handlers.Receiver;
@@ -28,7 +28,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,7 +36,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What real earlier releases do once a database needs a newer one, and what a restore undoes. */
+/**
+ * What the real previous release does once a database needs a newer one, and what a restore undoes.
+ */
 @Tag("proof")
 class OldestReleaseIT {
   private static final String ENGINES = "dev.inorder.fixtures.Engine#all";
@@ -113,7 +114,7 @@ class OldestReleaseIT {
 
   @Test
   @EnabledIf(HAS_POSTGRES)
-  void firstUseWaitsForARunningPreviousReleaseAndAWarningNamesOneThatItMissed() {
+  void firstUseWaitsForARunningPreviousReleaseAndStopsOneThatItMissed() {
     var previous = node(Engine.POSTGRES);
     start(previous, PREVIOUS.home());
     start(node(Engine.POSTGRES), CURRENT.home());
@@ -136,74 +137,31 @@ class OldestReleaseIT {
       });
     }
 
-    awaitWarning("needs %s, but %s".formatted(FEATURE, replica));
+    await().until(() -> previous.consumer().get("/health/ready").status() == 503);
+    await().until(() -> log.stream().anyMatch(line -> line.contains("it needs " + FEATURE)));
   }
 
-  @Test
-  @EnabledIf(HAS_POSTGRES)
-  void warningNamesAReplicaThatIsTooOldForTheTables() throws Exception {
-    start(node(Engine.POSTGRES), ReleaseBuild.of(Release.V0_3));
-
-    start(node(Engine.POSTGRES), CURRENT.home());
-
-    awaitWarning("or newer for its tables, but a replica of Inorder 0.3 at 127.0.0.1");
-  }
-
-  @Test
-  @EnabledIf(HAS_POSTGRES)
-  void previousReleaseNeverPublishesWithoutTheOwnHeaders() {
+  /** Each release stores a Kafka subscription in a form of its own. */
+  @ParameterizedTest
+  @MethodSource(ENGINES)
+  void adjacentReleasesPublishEachOthersKafkaSubscriptions(Engine engine) {
     try (var broker = KafkaBroker.begin()) {
       var topic = new ScratchTopic(broker, "shop").create();
-      var previous = node(Engine.POSTGRES, "kafka: " + broker.address());
-      var current = node(Engine.POSTGRES, "kafka: " + broker.address());
-      start(current, CURRENT.home());
-      var definition = "{\"kafka\":{\"topic\":\"shop\",\"headers\":{\"eventType\":\"{kind}\"}}}";
-      assertThat(current.consumer().put("/subscriptions/events", definition).status())
-          .isEqualTo(201);
-      current.close();
-      assertThatThrownBy(() -> start(previous, PREVIOUS.home())).hasMessage("node did not start");
-      assertThat(log).anyMatch(line -> line.contains("was written by a newer version"));
-
-      // This stands for a replica that has started just before the first use.
-      try (var database = openConsumer(current)) {
-        database.write(tx ->
-            tx.change(
-                "UPDATE identity SET oldest_release = '0.4', version = ?",
-                ConsumerSchema.POSTGRES.versionOf(ReleaseNumber.of("0.4"))));
+      var node = node(engine, "kafka: " + broker.address());
+      int seq = 0;
+      for (var build : List.of(CURRENT, PREVIOUS, CURRENT)) {
+        start(node, build.home());
+        append(node, ++seq);
+        node.consumer()
+            .put(
+                "/subscriptions/s" + seq,
+                "{\"from\":\"beginning\",\"kafka\":{\"topic\":\"shop\"}}");
+        // Every subscription so far has published every event.
+        int records = seq * seq;
+        await().until(() -> topic.records().size() >= records);
+        node.close();
       }
-      previous.startFrom(PREVIOUS.home());
-      await().until(() -> log.stream().anyMatch(line -> line.contains("cannot be combined with")));
-      previous.close();
-
-      start(current, CURRENT.home());
-      append(current, 1);
-      await().until(() -> !topic.records().isEmpty());
-      assertThat(ScratchTopic.header(topic.records().getFirst(), "eventType"))
-          .isEqualTo("log.noted");
     }
-  }
-
-  @Test
-  @EnabledIf(HAS_POSTGRES)
-  void replayWarnsWhileThePreviousReleaseCouldQueueIt() {
-    var current = node(Engine.POSTGRES);
-    start(current, CURRENT.home());
-    current.consumer().put("/subscriptions/model", "{}");
-    Supplier<String> warning =
-        () ->
-            current
-                .consumer()
-                .post(
-                    "/subscriptions/model/replay",
-                    "{\"actor\":\"a\",\"reason\":\"b\",\"dry_run\":true}")
-                .body()
-                .at("/warnings/0")
-                .asText();
-    assertThat(warning.get()).isEmpty();
-
-    start(node(Engine.POSTGRES), PREVIOUS.home());
-
-    await().until(() -> warning.get().contains("a replica of Inorder 0.4"));
   }
 
   @Test
@@ -261,11 +219,6 @@ class OldestReleaseIT {
     var reply = node.consumer().post("/subscriptions/s/" + action, body);
     assertThat(reply.status()).as("%s", reply.body()).isEqualTo(200);
     return reply.body();
-  }
-
-  private void awaitWarning(String text) {
-    await()
-        .until(() -> log.stream().anyMatch(line -> line.contains("WARN") && line.contains(text)));
   }
 
   private static void use(Database database) {
@@ -327,7 +280,7 @@ class OldestReleaseIT {
     node.configure(
         "flows: %s\nupstreams: {shop: {from: beginning}}\n%s\n%s"
             .formatted(
-                Release.V0_3.file("flows"),
+                Release.latest().file("flows"),
                 url.isEmpty() ? "" : "database: " + url,
                 String.join("\n", keys)));
     return node;

@@ -26,8 +26,6 @@ final class ProducerSide implements AutoCloseable {
     this.clock = clock;
     this.random = random;
     this.database = open();
-    // The simulation carries no progress, so the consumer's capability is given.
-    database.write(tx -> tx.change("UPDATE consumer_position SET typed_events = 1"));
     this.flows = parts.flows(database);
     this.claims = parts.claims(parts.outbox(database), clock, random);
   }
@@ -40,12 +38,10 @@ final class ProducerSide implements AutoCloseable {
     return claims;
   }
 
-  /** Registers the types, and stores the consumer's capability: progress is not simulated. */
   void enableTypes() {
     SampleFlow.TYPES.forEach(
         new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.REFUSE, clock, ignored -> {})
             ::register);
-    database.write(tx -> tx.change("UPDATE consumer_position SET typed_events = 1"));
   }
 
   /** Ends, whatever it was doing, and starts from what is on disk. */

@@ -1,9 +1,10 @@
--- The subscription of this name. The definition of a webhook has secrets, and is never loaded. Kafka is stored as a webhook too.
+-- The subscription of this name. The definition of a webhook has secrets, and is never loaded.
 CREATE OR REPLACE FUNCTION subscription_for_workers(wanted text) RETURNS subscription LANGUAGE plpgsql STABLE AS $$
 DECLARE
   found_one pg_catalog.record;
 BEGIN
-  SELECT * INTO found_one FROM subscription WHERE name = wanted COLLATE "C" AND definition::json -> 'webhook' IS NULL;
+  SELECT * INTO found_one FROM subscription WHERE name = wanted COLLATE "C" AND definition::json -> 'webhook' IS NULL
+    AND definition::json -> 'kafka' IS NULL;
   IF FOUND THEN
     RETURN found_one;
   ELSIF EXISTS (SELECT FROM subscription WHERE name = wanted COLLATE "C") THEN

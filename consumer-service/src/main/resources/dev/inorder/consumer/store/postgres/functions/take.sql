@@ -18,7 +18,7 @@ BEGIN
   SELECT CASE WHEN paused_at IS NULL AND pg_try_advisory_xact_lock_shared(tableoid::integer, hashint8(id))
       AND (xmax = '0' OR currtid2('subscription', ctid) = ctid) THEN id END,
     CASE WHEN paused_at IS NULL AND definition NOT LIKE '%"roles"%' AND definition NOT LIKE '%"webhook"%'
-      AND max_events BETWEEN 1 AND 1000 THEN max_events::integer END,
+      AND definition NOT LIKE '%"kafka"%' AND max_events BETWEEN 1 AND 1000 THEN max_events::integer END,
     coalesce(subscription_planned_schemas(), subscription_other_schemas(false))
       || (SELECT ARRAY[NULL::name] FROM effect ORDER BY position DESC LIMIT 1)
   INTO own, wanted, places FROM subscription AS stored WHERE name = subscription COLLATE "C";

@@ -12,6 +12,8 @@ import dev.inorder.kit.http.Request;
 import dev.inorder.kit.http.RequestRejected;
 import dev.inorder.kit.http.Response;
 import dev.inorder.kit.http.Route;
+import dev.inorder.kit.service.ReleaseNumber;
+import dev.inorder.kit.service.Version;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.LinkedHashMap;
@@ -40,13 +42,29 @@ public final class Exchange {
     return call;
   }
 
-  /** Refuses a query that the route does not understand, and a write from another site's page. */
+  /**
+   * Refuses a query that the route does not understand, a distant release, and a write from another
+   * site's page.
+   */
   void admit(Route matched, Map<String, String> encodedPath) {
     route = matched;
     body = new BodyReader(call, shared.limits());
     request = new Request(matched, encodedPath, call, body);
+    request
+        .header(Version.HEADER)
+        .flatMap(ReleaseNumber::parse)
+        .ifPresent(Exchange::requireAdjacent);
     if (!matched.method().equals("GET")) {
       OtherSites.refuse(request);
+    }
+  }
+
+  private static void requireAdjacent(ReleaseNumber caller) {
+    if (!caller.isAdjacentTo(ReleaseNumber.CURRENT)) {
+      var detail =
+          "the caller is Inorder %s, and this service is Inorder %s; %s"
+              .formatted(caller, ReleaseNumber.CURRENT, Version.UPGRADE_STEP);
+      throw new RequestRejected(ProblemCode.INVALID_REQUEST.problem(detail));
     }
   }
 

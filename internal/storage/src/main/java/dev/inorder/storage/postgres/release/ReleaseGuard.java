@@ -1,10 +1,10 @@
 package dev.inorder.storage.postgres.release;
 
 import dev.inorder.kit.database.DatabaseEvent;
+import dev.inorder.kit.service.ReleaseNumber;
 import dev.inorder.storage.Compatibility;
 import dev.inorder.storage.Database.ReplicaTooOld;
 import dev.inorder.storage.OldestRelease;
-import dev.inorder.storage.ReleaseNumber;
 import dev.inorder.storage.Schema;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
@@ -81,8 +81,7 @@ public final class ReleaseGuard {
     events.accept(new DatabaseEvent.OldestReleaseRaised(name, needed.toString()));
   }
 
-  /** See {@link dev.inorder.storage.Database#replicaBefore}. */
-  public Optional<String> replicaBefore(Snapshot view, ReleaseNumber release) {
+  private Optional<String> replicaBefore(Snapshot view, ReleaseNumber release) {
     if (Replicas.mayLook(view)) {
       look(view);
     }
@@ -109,8 +108,7 @@ public final class ReleaseGuard {
       reportedSince = System.nanoTime();
     }
     for (var replica : older) {
-      if (replica.isBefore(oldest.number())
-          && reported.add(replica.version() + " " + replica.address())) {
+      if (replica.isBefore(oldest.number()) && reported.add(replica.name())) {
         events.accept(new DatabaseEvent.OldReplica(name, replica.toString(), oldest.toString()));
       }
     }

@@ -3,9 +3,11 @@ package dev.inorder.storage.postgres.schema;
 import static java.util.stream.Collectors.joining;
 
 import dev.inorder.storage.Schema;
+import dev.inorder.storage.postgres.release.Replicas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -155,6 +157,15 @@ public record Ddl(Schema schema) {
   public String lock() {
     return "DO $$ BEGIN PERFORM pg_advisory_xact_lock(%d); END $$"
         .formatted(schema.applicationId());
+  }
+
+  /**
+   * The statement, if any, that refuses an upgrade beside a replica which could not run afterwards.
+   *
+   * @param searchPath empty if that of the services is unknown
+   */
+  public Optional<String> refuseOldReplicas(Optional<String> searchPath) {
+    return schema.oldestRelease().map(oldest -> Replicas.refuseBefore(oldest, searchPath, REFUSED));
   }
 
   /** The arguments are SQL expressions. */

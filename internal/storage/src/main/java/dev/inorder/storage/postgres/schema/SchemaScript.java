@@ -3,10 +3,10 @@ package dev.inorder.storage.postgres.schema;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import dev.inorder.storage.ReleaseNumber;
 import dev.inorder.storage.Schema;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -83,8 +83,8 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
       """;
 
   /**
-   * A script that upgrades from 0.4 or later also accepts newer schemas. After a rollback, they lie
-   * beside the sources that the older release has added.
+   * A script that upgrades also accepts newer schemas. After a rollback, they lie beside the
+   * sources that the older release has added.
    */
   private static final String REQUIRE_VERSION =
       """
@@ -92,7 +92,7 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
         RAISE 'the schema %% belongs to another service than the %%; choose another with --schema', place, service_name;
       ELSIF installed.version IS NULL AND %2$d > 0 THEN
         RAISE 'the schema %% has no Inorder tables to upgrade; generate the script without --from', place;
-      ELSIF installed.version < %2$d OR installed.required > %5$d OR (%2$d < %4$d AND installed.version <> %2$d) THEN
+      ELSIF installed.version < %2$d OR installed.required > %4$d OR (%2$d = 0 AND installed.version > 0) THEN
         RAISE 'the schema %% has version %%, but this script %3$s; generate it with inorder schema %% --from %%',
           place, installed.version, service_name, installed.version;
       END IF;\
@@ -240,9 +240,7 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
   }
 
   private String requireVersion(int from, String purpose) {
-    int lastBeforeRollbacks = schema.versionOf(new ReleaseNumber(0, 4));
-    return REQUIRE_VERSION.formatted(
-        schema.applicationId(), from, purpose, lastBeforeRollbacks, schema.version());
+    return REQUIRE_VERSION.formatted(schema.applicationId(), from, purpose, schema.version());
   }
 
   private String eachSource(List<String> others) {
@@ -298,11 +296,15 @@ public record SchemaScript(Schema schema, String service, String name, List<Stri
 
   /** Until the first schema has tables, a foreign schema cannot be told from a source's. */
   private String listChanged(List<String> enter) {
+    var refusal = new Ddl(schema).refuseOldReplicas(Optional.empty()).stream().toList();
     return when(
         "to_regclass(format('%I.identity', first_schema)) IS NOT NULL",
-        "%s\n\nchanged := changed || %s;\nEND LOOP;"
+        "%s\n\n%s\n\nchanged := changed || %s;\nEND LOOP;"
             .formatted(
                 String.join("\n\n", enter),
+                when(
+                    "place = first_schema AND installed.version < " + schema.version(),
+                    executeAll(refusal)),
                 MigrationLocks.changedAfter(schema, "installed.version")));
   }
 

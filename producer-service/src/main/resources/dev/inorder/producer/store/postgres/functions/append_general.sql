@@ -27,7 +27,7 @@ DECLARE
   new_position bigint;
   flow pg_catalog.record;
 BEGIN
-  SELECT coalesce(own.untimed_digest, own.digest), own.rules,
+  SELECT own.digest, own.rules,
     EXISTS (SELECT FROM flow_type_event AS used WHERE used.kind = kind COLLATE "C"),
     (SELECT restored_at IS NULL AND (stamp = epoch_stamp(xmin, tableoid) OR home = epoch_home(tableoid))
       FROM epoch ORDER BY number DESC LIMIT 1),
@@ -41,7 +41,7 @@ BEGIN
   traceparent := append_traceparent(traceparent COLLATE "C");
   IF NOT is_used THEN
     -- The definition may still change in ways that would invalidate this event. Registration waits for this lock.
-    SELECT coalesce(own.untimed_digest, own.digest), own.rules INTO stored_digest, rules
+    SELECT own.digest, own.rules INTO stored_digest, rules
     FROM flow_type AS own WHERE type = type_name FOR SHARE;
   END IF;
   IF stored_digest IS NULL THEN
@@ -51,7 +51,7 @@ BEGIN
     RETURN append_refuse(400, 'the payload must be a JSON object, but is NULL');
   END IF;
   IF digest IS NULL OR digest COLLATE "C" NOT IN ('', stored_digest) THEN
-    RETURN (SELECT coalesce(append_untimed(definition), definition) FROM flow_type WHERE type = type_name);
+    RETURN (SELECT definition FROM flow_type WHERE type = type_name);
   ELSIF digest COLLATE "C" = '' THEN
     IF NOT rules -> 'versions' -> event_name @> to_jsonb(schema) THEN
       RETURN append_refuse(400, format('schema is %s, but must be a known schema version of %s: %s',

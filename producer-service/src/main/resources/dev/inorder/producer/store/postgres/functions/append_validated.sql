@@ -35,7 +35,7 @@ BEGIN
       set_config('inorder.has_position', 'on', true)
     INTO type_name, step, last_given, last_used, now_ms, setting FROM flow_type AS own
     WHERE type = (SELECT used.type FROM flow_type_event AS used WHERE used.kind = kind COLLATE "C" LIMIT 1)
-      AND digest COLLATE "C" IN ('', coalesce(own.untimed_digest, own.digest))
+      AND digest COLLATE "C" IN ('', own.digest)
       AND (SELECT restored_at IS NULL AND stamp = epoch_stamp(xmin, tableoid) FROM epoch ORDER BY number DESC LIMIT 1);
   END IF;
 
