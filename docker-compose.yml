@@ -110,6 +110,7 @@ services:
       RELAY_PRODUCER_URL: http://producer-service:8081
       RELAY_CONSUMER_URL: http://consumer-service:8082
       RELAY_TRANSPORT:
+      # Not a setting. It is handed on so that the relay refuses it, and does not default to HTTP.
       RELAY_ROAD:
       RELAY_KAFKA:
       RELAY_KAFKA_PROPERTIES:

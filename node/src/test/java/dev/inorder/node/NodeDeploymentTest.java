@@ -3,7 +3,6 @@ package dev.inorder.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.inorder.storage.service.Storage;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -29,7 +28,7 @@ class NodeDeploymentTest {
     var other = Files.writeString(folder.resolve("other"), "postgres://me@other/stock");
     var text = "name: orders\ndatabase_file: url\n";
 
-    var settings = RunningNode.settings(folder, text, Map.of("PRODUCER_DB_URL", URL));
+    var settings = RunningNode.settings(folder, text, Map.of());
     var overridden =
         RunningNode.settings(folder, text, Map.of("CONSUMER_DB_FILE", other.toString()));
 
@@ -49,16 +48,11 @@ class NodeDeploymentTest {
 
   @ParameterizedTest
   @CsvSource({"CONSUMER_DB_URL," + URL, "producer_db,x", "PRODUCER_DB,''"})
-  void nearMissIsRefusedUnlessTheFileNamesADatabase(String name, String value, @TempDir Path folder)
-      throws IOException {
+  void unknownOrBlankVariableNeverLeadsToTheDefault(
+      String name, String value, @TempDir Path folder) {
     var environment = Map.of(name, value);
     assertThatThrownBy(() -> RunningNode.settings(folder, "name: orders", environment))
         .hasMessageStartingWith(name);
-    assertThat(
-            RunningNode.settings(folder, "name: orders\ndatabase: " + URL, environment)
-                .consumer()
-                .database())
-        .isInstanceOf(Storage.Server.class);
   }
 
   @Test

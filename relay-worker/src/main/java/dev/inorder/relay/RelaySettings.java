@@ -48,11 +48,10 @@ public record RelaySettings(
   }
 
   static Optional<Topic> topic(Settings settings) {
-    var variable = settings.nameInUse("RELAY_TRANSPORT", "RELAY_ROAD");
-    if (settings.choice(variable, Choice.HTTP) == Choice.HTTP) {
+    if (settings.choice("RELAY_TRANSPORT", Choice.HTTP) == Choice.HTTP) {
       return Optional.empty();
     }
-    var rule = "a comma-separated list of host:port, because " + variable + " is kafka";
+    var rule = "a comma-separated list of host:port, because RELAY_TRANSPORT is kafka";
     var servers = settings.text("RELAY_KAFKA", "", rule, Brokers.SERVERS);
     var name = settings.text("RELAY_TOPIC", "inorder", "the name of a topic", TOPIC);
     return Optional.of(Topic.from(servers, name, settings));

@@ -20,18 +20,25 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TransportSettingsTest {
 
   @Test
-  void eventsGoStraightToTheConsumerUnlessARoadIsNamed() {
+  void eventsGoStraightToTheConsumerUnlessATransportIsNamed() {
     assertThat(RelaySettings.topic(new Settings(Map.of("RELAY_KAFKA", "kafka:9092")))).isEmpty();
   }
 
-  @ParameterizedTest
-  @CsvSource({"RELAY_TRANSPORT", "RELAY_ROAD"})
-  void aTopicNeedsABroker(String variable) {
-    assertThatThrownBy(() -> RelaySettings.topic(new Settings(Map.of(variable, "kafka"))))
+  @Test
+  void aTopicNeedsABroker() {
+    assertThatThrownBy(() -> RelaySettings.topic(new Settings(Map.of("RELAY_TRANSPORT", "kafka"))))
         .isInstanceOf(SettingsInvalid.class)
         .hasMessage(
-            "RELAY_KAFKA is \"\"; it must be a comma-separated list of host:port, because %s is kafka",
-            variable);
+            "RELAY_KAFKA is \"\"; it must be a comma-separated list of host:port, because RELAY_TRANSPORT is kafka");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"RELAY_ROAD", "RELAY_TRANSPROT", "relay_transport"})
+  void transportUnderAnotherNameIsRefusedInsteadOfRunningHttp(String name) {
+    var settings = new Settings(Map.of(name, "kafka", "RELAY_KAFKA", "kafka:9092"));
+    assertThatThrownBy(() -> RelaySettings.from(settings))
+        .isInstanceOf(SettingsInvalid.class)
+        .hasMessageStartingWith(name + " is not a setting; did you mean RELAY_TRANSPORT?");
   }
 
   @Test
@@ -96,7 +103,7 @@ class TransportSettingsTest {
     var file = Files.writeString(folder.resolve("client.properties"), client);
     return new Settings(
         Map.of(
-            "RELAY_ROAD",
+            "RELAY_TRANSPORT",
             "kafka",
             "RELAY_KAFKA",
             "a:1,b:2",

@@ -3,17 +3,12 @@ package dev.inorder.kit.service;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.inorder.kit.service.Settings.SettingsInvalid;
-import dev.inorder.kit.text.Spelling;
 import dev.inorder.kit.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Reads {@code PRODUCER_DB} or {@code CONSUMER_DB}. Its default is a SQLite file that is created if
@@ -31,17 +26,6 @@ public record DatabaseVariable(Settings settings, String name) {
   /** Legal file names that come from a missing variable, an address or a line of an env file. */
   private static final Pattern NOT_A_DATABASE =
       Pattern.compile("(?is)null|nil|none|undefined|[\\w.@-]+:\\d+|\\w+=.*");
-
-  private static final List<String> DATABASE_WORDS =
-      List.of("DATABASE", "DATASOURCE", "POSTGRES", "POSTGRESQL", "SQLITE", "STORAGE");
-
-  /** Too short to allow for any typo. */
-  private static final Pattern ABBREVIATION =
-      Pattern.compile("(D?DB|BD|PG|PSQL|SQL|JDBC|DSN)(S|B|\\d+|UR[IL]|FILE|PATH|NAME|HOST)?");
-
-  private static final Pattern PHRASE =
-      Pattern.compile(
-          "D.?|.?B|D.B|DATA(BASE|SOURCE).*|DATA(DIR|FILE|PATH)?|CONN(ECTION)?(STR(ING)?|UR[IL])");
 
   /** Whether the variable or its {@code _FILE} variant has a value. */
   public boolean isSet() {
@@ -64,13 +48,8 @@ public record DatabaseVariable(Settings settings, String name) {
   /** The default, unless the environment shows an attempt to name another database. */
   public Setting orDefault(String path) {
     var fallback = settings.option(name, path);
-    for (var given : VariableNames.unknown(settings.allGiven())) {
-      if (isNearMiss(given)) {
-        throw new SettingsInvalid(
-            "%s is not a setting; did you mean %s, or %s for a file that holds the URL? Ignoring it would use the SQLite file %s, so rename or unset it"
-                .formatted(given.name(), name, fileVariable(), path));
-      }
-    }
+    VariableNames.refuseUnknown(
+        settings.allGiven(), name.replaceFirst("DB$", ".*") + "|INORDER_(DB|DATABASE).*");
     settings.allGiven().stream()
         .filter(given -> given.name().equals(name) || given.name().equals(fileVariable()))
         .forEach(blank -> checkBlank(blank, fallback));
@@ -176,58 +155,6 @@ public record DatabaseVariable(Settings settings, String name) {
     try (var in = Files.newInputStream(file)) {
       return Arrays.equals(in.readNBytes(SQLITE_HEADER.length), SQLITE_HEADER);
     }
-  }
-
-  /** A variable that names this service, and a database by its other words or by its value. */
-  private boolean isNearMiss(Setting given) {
-    var words = new ArrayList<>(words(given.name()));
-    boolean namesProduct = words.remove("INORDER");
-    boolean isForBoth =
-        namesProduct && words.stream().noneMatch(word -> word.matches("PRODUCER|CONSUMER|RELAY"));
-    // Elsewhere in a name, as in KAFKA_CONSUMER_DB, the word is another program's.
-    boolean isForThis =
-        !words.isEmpty()
-            && (isService(words.getFirst())
-                || (isService(words.getLast()) && isDatabase(words.getFirst())));
-    if (!isForThis && !isForBoth) {
-      return false;
-    }
-    words.removeIf(this::isService);
-    return isUrl(given.text())
-        || (!isPoolSize(given)
-            && (words.stream().anyMatch(DatabaseVariable::isDatabase)
-                || PHRASE.matcher(String.join("", words)).matches()));
-  }
-
-  private List<String> words(String typed) {
-    var apart =
-        typed
-            .toUpperCase(Locale.ROOT)
-            .replace(service(), "_" + service() + "_")
-            .replaceFirst("(?<=^[A-Z]{7,9})DB", "_DB");
-    return Stream.of(apart.split("[^A-Z0-9]+"))
-        .filter(word -> !word.isEmpty() && !word.equals("S"))
-        .toList();
-  }
-
-  private static boolean isPoolSize(Setting given) {
-    return VariableNames.meant(given.name())
-        .filter(meant -> meant.endsWith("_DB_CONNECTIONS"))
-        .isPresent();
-  }
-
-  private boolean isService(String word) {
-    return Spelling.edits(word, service()) <= 1;
-  }
-
-  private static boolean isDatabase(String word) {
-    return ABBREVIATION.matcher(word).matches()
-        || Spelling.closest(word, DATABASE_WORDS, same -> same, word.length() < 8 ? 1 : 2)
-            .isPresent();
-  }
-
-  private String service() {
-    return name.replaceFirst("_DB$", "");
   }
 
   private String fileVariable() {

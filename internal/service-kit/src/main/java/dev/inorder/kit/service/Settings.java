@@ -85,19 +85,6 @@ public final class Settings {
     return find(name).orElseGet(() -> option(name, otherwise));
   }
 
-  /**
-   * Of two names for one variable, the one that is set, so that errors cite it.
-   *
-   * @throws SettingsInvalid if both are set and their values differ by more than case
-   */
-  public String nameInUse(String name, String alias) {
-    if (has(name) && has(alias) && !given(name).text().equalsIgnoreCase(given(alias).text())) {
-      throw new SettingsInvalid(
-          "%s and its alias %s have different values; set only %1$s".formatted(name, alias));
-    }
-    return has(alias) && !has(name) ? alias : name;
-  }
-
   /** A value from the command line, which is read like that of a variable. */
   public Setting option(String name, String value) {
     var origin = origins.getOrDefault(name, new Origin(name, SettingsInvalid::new));

@@ -109,26 +109,15 @@ class DatabaseVariableTest {
         "PRODUCER_DATA_SOURCE_URL",
         "PRODUCER_CONNECTION_STRING",
         "PRODUCER_SERVICE_DB",
-        "DB_PRODUCER",
         "INORDER_PRODUCER_DB",
         "INORDER_DATABASE_URL"
       })
-  void nearMissIsRefusedUnlessTheDatabaseIsNamed(String typed) throws IOException {
+  void unknownVariableNeverLeadsToTheDefault(String typed) {
     for (var value : List.of("/hunter2/producer.db", "")) {
       assertThatThrownBy(() -> read(Map.of(typed, value)))
-          .hasMessageContainingAll(typed, "did you mean PRODUCER_DB")
+          .hasMessageContainingAll(typed, "rename or unset it")
           .hasMessageNotContaining("hunter2");
     }
-    assertThat(read(Map.of(typed, "x", "PRODUCER_DB", URL))).isEqualTo(URL);
-    assertThat(read(Map.of(typed, "x", "PRODUCER_DB_FILE", write(URL)))).isEqualTo(URL);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"PRODUCER_LEDGER", "PRODUCER_DB_CONNECTION"})
-  void postgresUrlUnderAnyUnknownNameOfTheServiceIsRefused(String typed) {
-    assertThatThrownBy(() -> read(Map.of(typed, URL)))
-        .hasMessageStartingWith(typed)
-        .hasMessageNotContaining("hunter2");
   }
 
   @ParameterizedTest
@@ -144,9 +133,6 @@ class DatabaseVariableTest {
     "PRODUCER_DB_1_NAME,/shop_app_1/producer-db_1",
     "PRODUCER_DB_ENV_POSTGRES_DB,shop",
     "PRODUCER_DB_CONNECTIONS,8",
-    "PRODUCER_DB_CONECTIONS,8",
-    "PRODUCER_ID,1",
-    "PRODUCER_PROT,1",
     "PRODUCT_DB,x",
     "KAFKA_PRODUCER_DB,x",
     "CONSUMER_DB_URL,x",

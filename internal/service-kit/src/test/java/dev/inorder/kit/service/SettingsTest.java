@@ -141,36 +141,6 @@ class SettingsTest {
         .hasMessage("NAME is \"a\\u000ab\"; it must be a host name or an address");
   }
 
-  @Test
-  void aliasedVariableIsReadUnderEitherName() {
-    assertThat(aliased(Map.of())).isEqualTo(Color.RED);
-    assertThat(aliased(Map.of("NAME", "dark_blue"))).isEqualTo(Color.DARK_BLUE);
-    assertThat(aliased(Map.of("OLD", "dark_blue"))).isEqualTo(Color.DARK_BLUE);
-    assertThat(aliased(Map.of("NAME", "", "OLD", "dark_blue"))).isEqualTo(Color.DARK_BLUE);
-    assertThat(aliased(Map.of("NAME", "dark_blue", "OLD", " "))).isEqualTo(Color.DARK_BLUE);
-    assertThat(aliased(Map.of("NAME", "dark_blue", "OLD", "'DARK_BLUE'")))
-        .isEqualTo(Color.DARK_BLUE);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"NAME", "OLD"})
-  void invalidAliasedValueIsReportedUnderTheNameThatWasSet(String name) {
-    assertThatThrownBy(() -> aliased(Map.of(name, "green")))
-        .hasMessage(name + " is \"green\"; it must be one of red, dark_blue");
-  }
-
-  @Test
-  void variableAndAliasWithDifferentValuesAreRejected() {
-    assertThatThrownBy(() -> aliased(Map.of("NAME", "red", "OLD", "dark_blue")))
-        .isInstanceOf(SettingsInvalid.class)
-        .hasMessage("NAME and its alias OLD have different values; set only NAME");
-  }
-
-  private static Color aliased(Map<String, String> environment) {
-    var settings = new Settings(environment);
-    return settings.choice(settings.nameInUse("NAME", "OLD"), Color.RED);
-  }
-
   private static Settings with(String value) {
     return new Settings(Map.of("NAME", value));
   }

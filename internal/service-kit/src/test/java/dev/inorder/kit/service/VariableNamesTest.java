@@ -23,45 +23,32 @@ class VariableNamesTest {
   @ParameterizedTest
   @CsvSource({
     "PRODUCER_TOKEN,PRODUCER_TOKENS",
-    "INORDER_TOKENS,PRODUCER_TOKENS",
-    "PRODUCER_ADMIN_TOKEN,PRODUCER_TOKENS",
-    "PRODUCER_API_KEY,PRODUCER_TOKENS",
-    "PRODUCER_SECRET,PRODUCER_TOKENS",
-    "CONSUMER_SIGNING_KEY,CONSUMER_SECRETS",
     "producer_tokens,PRODUCER_TOKENS",
     "PRODCUER_TOKENS,PRODUCER_TOKENS",
-    "INORDER_PRODUCER_AUTH_TOKEN,PRODUCER_TOKENS",
-    "RELAY_TOKEN_PATH,RELAY_TOKENS_FILE",
-    "RELAY_TOKEN,RELAY_TOKENS",
+    "PRODUCER_PROT,PRODUCER_PORT",
     "CONSUMER_SECRET,CONSUMER_SECRETS",
-    "CONSUMER_SOURCE,CONSUMER_SOURCES",
-    "RELAY_SECRET,RELAY_CONSUMER_SECRET",
     "RELAY_CONSUMER_SECRETS,RELAY_CONSUMER_SECRET",
-    "PRODUCER_SSL_CERT,PRODUCER_TLS_CERTIFICATE",
-    "PRODUCER_TLS_KEY_FILE,PRODUCER_TLS_KEY",
-    "RELAY_CA_FILE,RELAY_TLS_AUTHORITIES",
     "PRODUCER_RATELIMIT,PRODUCER_RATE_LIMIT"
   })
-  void nearMissOfAProtectionIsRefusedUnlessItIsOn(String typed, String meant) {
+  void nearMissIsRefusedWithASuggestion(String typed, String meant) {
     var service = meant.substring(0, meant.indexOf('_'));
     assertThatThrownBy(() -> EntranceSettings.read(settings(Map.of(typed, "madeup")), service, 1))
         .hasMessageContainingAll(typed, "did you mean " + meant + "?")
         .hasMessageNotContaining("madeup");
-    VariableNames.checkService(settings(Map.of(typed, "madeup", meant, "x")), service);
-    assertThat(warnings).hasSize(1);
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "PRODUCER_PROT,PRODUCER_PORT",
-    "PRODUCER_DATABASE_URL,PRODUCER_DB",
-    "LOGLEVEL,LOG_LEVEL",
-    "PRODUCER_LEASE,PRODUCER_LEASE_MS"
-  })
-  void otherNearMissWarns(String typed, String meant) {
-    VariableNames.checkService(settings(Map.of(typed, "x")), "PRODUCER");
+  @ValueSource(strings = {"PRODUCER_API_KEY", "producer.ssl.cert", "INORDER_PRODUCER_TOKENS"})
+  void unknownVariableWithTheServicesPrefixIsRefused(String typed) {
+    assertThatThrownBy(() -> VariableNames.checkService(settings(Map.of(typed, "x")), "PRODUCER"))
+        .hasMessageStartingWith(typed + " is not a setting; rename or unset it");
+  }
+
+  @Test
+  void nearMissOfALogSettingWarns() {
+    VariableNames.checkService(settings(Map.of("LOGLEVEL", "x")), "PRODUCER");
     assertThat(warnings)
-        .containsExactly(typed + " is not a setting and is ignored; did you mean " + meant + "?");
+        .containsExactly("LOGLEVEL is not a setting and is ignored; did you mean LOG_LEVEL?");
   }
 
   @ParameterizedTest
@@ -80,15 +67,6 @@ class VariableNamesTest {
   void variableOfAnotherProgramIsIgnored(String name) {
     VariableNames.checkService(settings(Map.of(name, "x")), "PRODUCER");
     assertThat(warnings).isEmpty();
-  }
-
-  @Test
-  void transportAndItsAliasAreBothKnown() {
-    VariableNames.checkService(
-        settings(Map.of("RELAY_TRANSPORT", "http", "RELAY_ROAD", "http")), "RELAY");
-    assertThat(warnings).isEmpty();
-    assertThat(VariableNames.meant("RELAY_TRANSPROT")).contains("RELAY_TRANSPORT");
-    assertThat(VariableNames.meant("RELAY_RAOD")).contains("RELAY_ROAD");
   }
 
   @Test

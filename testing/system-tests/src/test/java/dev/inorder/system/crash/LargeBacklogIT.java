@@ -55,7 +55,7 @@ class LargeBacklogIT extends StackTest {
       stack.start(
           Service.RELAY,
           Map.of(
-              "RELAY_ROAD",
+              "RELAY_TRANSPORT",
               "kafka",
               "RELAY_KAFKA",
               broker.address(),

@@ -44,7 +44,7 @@ class DatabaseFileIT extends StackTest {
         Map.of("PRODUCER_DATABASE_URL", "postgres://me:hunter2@db/shop", "PRODUCER_PORT", "0");
     assertThat(run(mistyped, "up", "producer"))
         .startsWith("1 ")
-        .contains("did you mean PRODUCER_DB")
+        .contains("PRODUCER_DATABASE_URL is not a setting")
         .doesNotContain("hunter2");
     assertThat(run(mistyped, "check")).startsWith("2 ").contains("rename or unset it");
     assertThat(folder.resolve("data/producer.db")).doesNotExist();

@@ -35,7 +35,7 @@ class TlsTest {
   @ValueSource(strings = {"RSA", "EC", "Ed25519"})
   void whoeverBelievesTheCertificateIsAnsweredAsEver(String algorithm) throws Exception {
     var pem = PemFiles.make(folder, "server", algorithm);
-    var entrance = EntranceSettings.read(settings(pem.certificate(), pem.key()), "X", 0);
+    var entrance = EntranceSettings.read(settings(pem.certificate(), pem.key()), "RELAY", 0);
     var route = Route.post(Role.ANYBODY, "/echo", it -> answer(it.json(100)));
     try (var server = HttpServer.start(entrance, List.of(route), ignored -> {})) {
       var url = URI.create("https://127.0.0.1:%d/echo".formatted(server.port())).toURL();
@@ -56,7 +56,7 @@ class TlsTest {
   @Test
   void probeByAnAddressThatTheCertificateLacksIsAnswered() throws Exception {
     var pem = PemFiles.make(folder, "server", "EC");
-    var entrance = EntranceSettings.read(settings(pem.certificate(), pem.key()), "X", 0);
+    var entrance = EntranceSettings.read(settings(pem.certificate(), pem.key()), "RELAY", 0);
     var route = Route.get(Role.ANYBODY, "/probe", ignored -> answer(new byte[0]));
     try (var server = HttpServer.start(entrance, List.of(route), ignored -> {});
         var socket =
@@ -83,21 +83,21 @@ class TlsTest {
     assertRefused(one.certificate(), old, "openssl pkcs8 -topk8");
     assertRefused(one.key(), one.key(), "");
     assertRefused(folder.resolve("none"), one.key(), "none");
-    var half = new Settings(Map.of("X_TLS_KEY", one.key().toString()));
-    assertThatThrownBy(() -> EntranceSettings.read(half, "X", 0))
-        .hasMessage("X_TLS_CERTIFICATE and X_TLS_KEY must be set together");
+    var half = new Settings(Map.of("RELAY_TLS_KEY", one.key().toString()));
+    assertThatThrownBy(() -> EntranceSettings.read(half, "RELAY", 0))
+        .hasMessage("RELAY_TLS_CERTIFICATE and RELAY_TLS_KEY must be set together");
   }
 
   private static void assertRefused(Path certificate, Path key, String reason) {
-    assertThatThrownBy(() -> EntranceSettings.read(settings(certificate, key), "X", 0))
+    assertThatThrownBy(() -> EntranceSettings.read(settings(certificate, key), "RELAY", 0))
         .isInstanceOf(SettingsInvalid.class)
-        .hasMessageContainingAll("X_TLS_CERTIFICATE is \"" + certificate, reason)
+        .hasMessageContainingAll("RELAY_TLS_CERTIFICATE is \"" + certificate, reason)
         .message()
         .hasLineCount(1);
   }
 
   private static Settings settings(Path certificate, Path key) {
     return new Settings(
-        Map.of("X_TLS_CERTIFICATE", certificate.toString(), "X_TLS_KEY", key.toString()));
+        Map.of("RELAY_TLS_CERTIFICATE", certificate.toString(), "RELAY_TLS_KEY", key.toString()));
   }
 }

@@ -21,7 +21,14 @@ class ComposeFileTest {
     var file = Files.readString(StackTest.HOME.resolve("docker-compose.yml"));
     assertThat(names(HANDED_ON, file))
         .contains("RELAY_KAFKA_PROPERTIES")
+        .filteredOn(name -> !name.equals("RELAY_ROAD"))
         .containsExactlyInAnyOrderElementsOf(names(NAMED, list));
+  }
+
+  @Test
+  void relayRoadReachesTheRelaySoThatItIsRefused() throws IOException {
+    var file = Files.readString(StackTest.HOME.resolve("docker-compose.yml"));
+    assertThat(names(HANDED_ON, file)).contains("RELAY_ROAD");
   }
 
   private static List<String> names(Pattern pattern, String text) {
