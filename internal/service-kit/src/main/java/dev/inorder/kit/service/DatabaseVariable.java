@@ -34,57 +34,26 @@ public record DatabaseVariable(Settings settings, String name) {
 
   /** The value of the variable, or else the line in the file, or else the default. */
   public Setting read(String otherwise) {
-    if (settings.has(name)) {
-      var direct = settings.get(name, "");
-      settings.find(fileVariable()).ifPresent(file -> checkBoth(direct, file));
-      return direct;
+    if (settings.has(name) && settings.has(fileVariable())) {
+      throw new SettingsInvalid(
+          "%s and %s are both set; set only one of them".formatted(name, fileVariable()));
     }
     return settings
-        .find(fileVariable())
-        .map(this::fromFile)
+        .find(name)
+        .or(() -> settings.find(fileVariable()).map(this::fromFile))
         .orElseGet(() -> orDefault(settings.get(name + "_DEFAULT", otherwise).raw()));
   }
 
   /** The default, unless the environment shows an attempt to name another database. */
   public Setting orDefault(String path) {
-    var fallback = settings.option(name, path);
     VariableNames.refuseUnknown(
         settings.allGiven(), name.replaceFirst("DB$", ".*") + "|INORDER_(DB|DATABASE).*");
-    settings.allGiven().stream()
-        .filter(given -> given.name().equals(name) || given.name().equals(fileVariable()))
-        .forEach(blank -> checkBlank(blank, fallback));
-    return fallback;
-  }
-
-  /** Released versions took a blank value for the default, so a database there is still served. */
-  private static void checkBlank(Setting blank, Setting fallback) {
-    if (isNewFile(fallback)) {
-      throw new SettingsInvalid(
-          "%s is empty; give it a value, or unset it to use the new SQLite file %s"
-              .formatted(blank.name(), fallback.raw()));
+    for (var given : settings.allGiven()) {
+      if (given.name().equals(name) || given.name().equals(fileVariable())) {
+        throw given.fault("is empty; give it a value, or unset it to use the SQLite file " + path);
+      }
     }
-    blank.warn("is empty; using the existing SQLite file " + fallback.raw());
-  }
-
-  /** Released versions ignored the file, and a start script may copy it into the variable. */
-  private void checkBoth(Setting direct, Setting file) {
-    if (isNewFile(direct) && !holds(file, direct)) {
-      throw new SettingsInvalid(
-          "%s and %s are both set; set only one of them".formatted(name, file.name()));
-    }
-    file.warn("is ignored, because " + name + " is set");
-  }
-
-  private boolean holds(Setting file, Setting value) {
-    try {
-      return fromFile(file).text().equals(value.text());
-    } catch (SettingsInvalid e) {
-      return false;
-    }
-  }
-
-  private static boolean isNewFile(Setting database) {
-    return database.path().filter(Files::notExists).isPresent();
+    return settings.option(name, path);
   }
 
   private Setting fromFile(Setting variable) {

@@ -63,14 +63,10 @@ class DatabaseVariableTest {
   }
 
   @Test
-  void variableWinsOverTheFileUnlessItWouldCreateADatabase() throws IOException {
-    var fresh = folder.resolve("new.db").toString();
-    assertThat(read(Map.of("PRODUCER_DB", URL, "PRODUCER_DB_FILE", "missing"))).isEqualTo(URL);
-    assertThat(warnings).containsExactly("PRODUCER_DB_FILE is ignored, because PRODUCER_DB is set");
-    assertThat(read(Map.of("PRODUCER_DB", fresh, "PRODUCER_DB_FILE", write(fresh))))
-        .isEqualTo(fresh);
-    assertThatThrownBy(() -> read(Map.of("PRODUCER_DB", fresh, "PRODUCER_DB_FILE", write(URL))))
-        .hasMessageContaining("both set");
+  void variableAndFileTogetherAreRefused() throws IOException {
+    var both = Map.of("PRODUCER_DB", URL, "PRODUCER_DB_FILE", write(URL));
+    assertThatThrownBy(() -> read(both))
+        .hasMessage("PRODUCER_DB and PRODUCER_DB_FILE are both set; set only one of them");
   }
 
   @ParameterizedTest
@@ -145,14 +141,12 @@ class DatabaseVariableTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"PRODUCER_DB", "PRODUCER_DB_FILE"})
-  void emptyValueCreatesNoDatabaseButKeepsAnExistingOne(String name) throws IOException {
+  void emptyValueIsRefusedEvenIfTheDefaultExists(String name) throws IOException {
+    Files.createFile(folder.resolve("default.db"));
     for (var blank : List.of("", " ", "\"\"")) {
       assertThatThrownBy(() -> read(Map.of(name, blank)))
           .hasMessageStartingWith(name + " is empty");
     }
-    Files.createFile(folder.resolve("default.db"));
-    assertThat(read(Map.of(name, ""))).endsWith("default.db");
-    assertThat(warnings).singleElement().asString().startsWith(name + " is empty");
   }
 
   @Test
