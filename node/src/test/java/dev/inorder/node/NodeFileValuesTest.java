@@ -155,16 +155,29 @@ class NodeFileValuesTest {
     "\"{{ database_url }}\", {{ database_url }}",
     "data/$STAGE, data/$STAGE",
     "undefined, undefined",
-    "1e3, 1E+3",
-    "TRUE, true"
+    "1E+3, 1E+3"
   })
-  void databaseThatAReleaseCreatedAtSuchAPathStillOpens(String typed, String created)
-      throws IOException {
+  void databaseThatExistsAtAnOddPathOpens(String typed, String created) throws IOException {
     var file = Files.createDirectories(folder.resolve(created)).resolve("producer.db");
     Files.createFile(file);
 
     assertThat(read("database: " + typed).producer().database())
         .isEqualTo(new Storage.LocalFile(file));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1e3, 1E+3, as it is on disk",
+    "TRUE, true, as it is on disk",
+    "~/orders, ~/orders, exact name of an existing database"
+  })
+  void databaseUnderAnotherSpellingIsNotReplacedByAnEmptyOne(
+      String typed, String created, String advice) throws IOException {
+    Files.createFile(Files.createDirectories(folder.resolve(created)).resolve("producer.db"));
+
+    assertThatThrownBy(() -> read("database: " + typed))
+        .isInstanceOf(SettingsInvalid.class)
+        .hasMessageContaining(advice);
   }
 
   @Test

@@ -199,24 +199,17 @@ public final class NodeVariables {
       var text = value.text();
       var folder =
           value
-              .findPath()
-              .filter(path -> !Files.isRegularFile(path))
+              .setting()
+              .databasePath(value.file().resolveSibling(""))
+              .filter(path -> Settings.isPlain(path) && !Files.isRegularFile(path))
               .filter(ignored -> !text.matches("(?is).*([:@=]|\\.(db|sqlite3?)$).*"))
-              .filter(path -> !DatabaseVariable.isMistake(text) || Files.exists(path))
               .orElseThrow(() -> notADatabase(value));
-      return Files.exists(folder) ? folder : respelled(value).orElse(folder);
-    }
-
-    /** Released versions took a name like 1e3 or TRUE for a value, and created 1E+3 or true. */
-    private static Optional<Path> respelled(ConfigValue value) {
-      var text = value.text();
-      return ExactNumber.parse(text)
-          .map(Object::toString)
-          .or(() ->
-              Optional.of(text.toLowerCase(Locale.ROOT))
-                  .filter(ignored -> text.matches("(?i)true|false")))
-          .map(value.file()::resolveSibling)
-          .filter(folder -> Files.exists(folder.resolve("producer.db")));
+      if (Files.notExists(folder)
+          && (ExactNumber.parse(text).isPresent() || text.matches("(?i)true|false"))) {
+        throw value.invalid(
+            "looks like a number or a boolean, and no folder has exactly that name; write the folder's name as it is on disk, or ./NAME for a new one");
+      }
+      return folder;
     }
 
     private static SettingsInvalid notADatabase(ConfigValue value) {

@@ -23,10 +23,6 @@ public record DatabaseVariable(Settings settings, String name) {
   private static final Pattern SQLITE_PATH =
       Pattern.compile("(?i)((jdbc:)?sqlite3?:)?[^=@:]+\\.(db|sqlite3?)");
 
-  /** Legal file names that come from a missing variable, an address or a line of an env file. */
-  private static final Pattern NOT_A_DATABASE =
-      Pattern.compile("(?is)null|nil|none|undefined|[\\w.@-]+:\\d+|\\w+=.*");
-
   /** Whether the variable or its {@code _FILE} variant has a value. */
   public boolean isSet() {
     return settings.has(name) || settings.has(fileVariable());
@@ -91,11 +87,6 @@ public record DatabaseVariable(Settings settings, String name) {
                   name));
     }
     return value;
-  }
-
-  /** Whether a text is plainly not meant as the name of a new SQLite file or its folder. */
-  public static boolean isMistake(String text) {
-    return NOT_A_DATABASE.matcher(text).matches();
   }
 
   /** Whether a text is meant as a PostgreSQL URL. */

@@ -36,20 +36,16 @@ public record Setting(
   /** In bytes on Linux. */
   private static final int LONGEST_PATH = 4_096;
 
-  /** Connection strings, comments, unbalanced quotes, and what a shell should have expanded. */
-  private static final Pattern NOT_A_PATH =
-      Pattern.compile(
-          "(?i)://|^[\\w.-]+:\\d+/|\\s#\\s|^(jdbc|postgres(ql)?):|^[^/:]*+:[^/]*@|^[\"'$]|^~\\w+/|\\$[{(]"
-              + "|(^|[\\s;?&])(host|hostaddr|port|server|service|user|dbname|database|password|pwd|data source)\\s*="
-              // URLs with a mistyped or missing scheme
-              + "|^[a-z][\\w+]+:[/\\\\]|^(jdbc\\W)?(p[osrt]*g[rsetql]*|psql|mysql|mariadb|sqlite3?|https?)[^\\w/]*(//|/:|\\\\)"
-              + "|^(//)?(localhost|\\d+(\\.\\d+){3})/|^[\\w.-]+@[\\w.-]+(:\\d+)?/");
-
   /** What a shell, a template engine or the reader of an example should have replaced. */
   private static final Pattern PLACEHOLDER =
-      Pattern.compile(
-          "\\$[A-Za-z_{(]|\\{[{%]|[#%]\\{|%\\(|%[A-Za-z_]\\w+%|<[^<>/]+>|`|\\[\\[|\\(\\("
-              + "|(^|/)(\\{[\\w.-]+}|@[\\w.-]+@|__[A-Z_]+__)(?=[/.]|$)");
+      Pattern.compile("\\$[A-Za-z_{(]|\\{[{%\\w]|%[A-Za-z_]\\w+%|<[^<>/]+>|`");
+
+  /** Part of a URL, a connection string or a line of an env file. */
+  private static final Pattern PUNCTUATION = Pattern.compile("[:;=@\"\\\\]| #");
+
+  /** An unset variable, or a URL without its scheme or colon. */
+  private static final Pattern NOT_A_DATABASE =
+      Pattern.compile("(?is)null|nil|none|undefined|(\\w*//|localhost/|\\d+(\\.\\d+){3}/|').*");
 
   /** Creates a variable or an option, whose name suffices to find it. */
   public Setting(String name, String raw, Consumer<String> warnings) {
@@ -62,7 +58,7 @@ public record Setting(
     return QUOTED.matcher(text).matches() ? text.substring(1, text.length() - 1).strip() : text;
   }
 
-  /** The path that was meant, unless there is already a file under the literal name. */
+  /** The path, without a scheme and with the home folder expanded. */
   public Optional<Path> path() {
     return path(Path.of(""));
   }
@@ -72,26 +68,39 @@ public record Setting(
     var text = FILE_SCHEME.matcher(text()).replaceFirst("");
     var home = HOME.matcher(text);
     var expanded = home.lookingAt() ? homeFolder() + text.substring(home.end()) : text;
-    var whole = toPath(expanded).map(folder::resolve);
-    var meant =
-        whole
-            .filter(ignored -> !NOT_A_PATH.matcher(expanded).find())
-            .filter(path -> !PLACEHOLDER.matcher(missingPart(path)).find());
-    var literal = toPath(raw).map(folder::resolve);
-    if (literal.equals(meant) && !PLACEHOLDER.matcher(expanded).find()) {
-      return meant;
+    return toPath(expanded)
+        .filter(ignored -> !expanded.contains("://") && !expanded.matches("(?s)~\\w+/.*"))
+        .map(folder::resolve)
+        .filter(path -> !PLACEHOLDER.matcher(missingPart(path)).find());
+  }
+
+  /**
+   * The path of a SQLite database or its folder. A missing one will be created, so it must have a
+   * plain name.
+   */
+  public Optional<Path> databasePath(Path folder) {
+    var path = path(folder);
+    if (!path.equals(toPath(raw).map(folder::resolve))) {
+      refuseLiteralDatabase(folder);
     }
-    // A database that was lost or migrated leaves its lock file. An empty one must not replace it.
-    boolean wasServed =
-        toPath(raw + ".lock").map(folder::resolve).filter(Files::exists).isPresent()
-            && whole.filter(Files::exists).isEmpty();
-    if (literal.filter(path -> wasServed || Files.exists(path)).isEmpty()) {
-      return meant;
+    return path.filter(file ->
+        isDatabase(file)
+            || !(PUNCTUATION.matcher(missingPart(file)).find()
+                || NOT_A_DATABASE.matcher(text()).matches()));
+  }
+
+  /** Refuses a value that is also the exact name of a database, which another one would replace. */
+  public void refuseLiteralDatabase(Path folder) {
+    if (!raw.isEmpty()
+        && toPath(raw).map(folder::resolve).filter(Setting::isDatabase).isPresent()) {
+      throw fault(
+          "is the exact name of an existing database, but is not read that way, because of its quotes, spaces, scheme, ~ or $; stop the service, move the database's files to a plain path, and write that path");
     }
-    warn(
-        "is taken literally, because \"%s\" is already in use; stop the service before renaming it"
-            .formatted(Redaction.of(literal.orElseThrow().toAbsolutePath().toString())));
-    return literal;
+  }
+
+  /** A database that was lost or migrated leaves its lock file. */
+  private static boolean isDatabase(Path file) {
+    return Files.exists(file) || Files.exists(Path.of(file + ".lock"));
   }
 
   /** A folder that exists may have any name. */

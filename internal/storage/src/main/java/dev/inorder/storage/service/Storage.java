@@ -7,7 +7,6 @@ import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.storage.postgres.Pools;
 import dev.inorder.storage.postgres.PostgresUrl;
 import dev.inorder.storage.sqlite.files.Links;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Where a service keeps a database. */
@@ -24,19 +23,15 @@ public sealed interface Storage {
 
   /** A PostgreSQL URL, or the path of a SQLite file. */
   static Storage of(Setting setting) {
-    if (DatabaseUrl.matches(setting.text()) && Setting.existing(setting.raw()).isEmpty()) {
+    if (DatabaseUrl.matches(setting.text())) {
+      setting.refuseLiteralDatabase(Path.of(""));
       return new Server(DatabaseUrl.toJdbc(setting));
     }
     return new LocalFile(
         setting
-            .path()
-            .filter(path -> !DatabaseVariable.isMistake(setting.text()) || wasServed(path))
+            .databasePath(Path.of(""))
             .orElseThrow(
                 () -> setting.invalid("a file path, postgres://... or jdbc:postgresql://...")));
-  }
-
-  private static boolean wasServed(Path file) {
-    return Files.exists(file) || Files.exists(Path.of(file + ".lock"));
   }
 
   /** Reads a service's database variable. */

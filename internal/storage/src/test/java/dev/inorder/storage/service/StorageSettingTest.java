@@ -116,9 +116,9 @@ class StorageSettingTest {
     "file:///d/p.db,/d/p.db",
     "jdbc:sqlite:file:p.db,p.db",
     "postgres/p.db,postgres/p.db",
-    "data//p.db,data/p.db",
+    "./data//p.db,./data/p.db",
     "./localhost/p.db,./localhost/p.db",
-    "100%/a@b.db,100%/a@b.db",
+    "100%/p.db,100%/p.db",
     "./~/p.db,./~/p.db",
     "a b/it's#1.db,a b/it's#1.db"
   })
@@ -135,11 +135,19 @@ class StorageSettingTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", ".lock"})
-  void databaseUnderTheLiteralNameIsKeptWithAWarning(String suffix) throws IOException {
+  void databaseUnderTheLiteralNameIsNotReplacedByAnEmptyOne(String suffix) throws IOException {
     var typed = folder + "/p.db ";
     Files.createFile(Path.of(typed + suffix));
-    assertThat(read(typed)).hasToString(typed);
-    assertThat(warnings).singleElement().asString().contains("DB is taken literally", typed);
+    assertThatThrownBy(() -> read(typed))
+        .hasMessageContainingAll("DB is the exact name of an existing database", "write that path");
+  }
+
+  @Test
+  void databaseThatExistsMayHaveAnyPunctuation() throws IOException {
+    var file = folder.resolve("a@b:c.db");
+    assertThatThrownBy(() -> read(file.toString())).hasMessageContaining("must be a file path");
+    Files.createFile(file);
+    assertThat(read(file.toString())).isEqualTo(new Storage.LocalFile(file));
   }
 
   @Test
