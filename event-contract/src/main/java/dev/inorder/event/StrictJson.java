@@ -99,7 +99,8 @@ public final class StrictJson {
     };
   }
 
-  static String withoutBom(String text) {
+  /** The text without a byte order mark at its start. */
+  public static String withoutBom(String text) {
     return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
 

@@ -1,6 +1,5 @@
 package dev.inorder.node;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -83,7 +82,6 @@ class NodeSettingsTest {
         List.of(
             WHOLE.getBytes(UTF_8),
             ("\uFEFF" + WHOLE.replace("\n", "\r\n")).getBytes(UTF_8),
-            WHOLE.getBytes(UTF_16),
             json.getBytes(UTF_8))) {
       var file = Files.write(folder.resolve("inorder.yaml"), bytes);
       assertWhole(NodeSettings.from(NodeFile.read(file, new Settings(VARIABLES))));

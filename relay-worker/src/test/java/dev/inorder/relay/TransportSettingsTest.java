@@ -87,7 +87,16 @@ class TransportSettingsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"UTF-8, \uFEFF", "UTF-16LE, \uFEFF", "UTF-16BE, \uFEFF", "ISO-8859-1, ''"})
+  @CsvSource({"UTF-16", "ISO-8859-1"})
+  void valueThatIsNotUtf8IsRefused(Charset charset, @TempDir Path folder) throws IOException {
+    var settings = settings(folder, "");
+    Files.writeString(folder.resolve("client.properties"), "client.id=café\n", charset);
+    assertThatThrownBy(() -> RelaySettings.topic(settings))
+        .hasMessageEndingWith("is not valid UTF-8; save the file as UTF-8");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-8, \uFEFF", "ISO-8859-1, ''"})
   void fileIsReadAsEditorsSaveIt(Charset charset, String bom, @TempDir Path folder)
       throws IOException {
     var settings = settings(folder, "");

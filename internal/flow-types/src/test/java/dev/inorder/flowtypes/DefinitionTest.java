@@ -99,6 +99,12 @@ type: string | enum: &a [*a] | 11 | no complete anchor
   }
 
   @Test
+  void utf16IsRefusedWithItsCause() {
+    assertThatThrownBy(() -> FlowType.parse(DOOR.getBytes(UTF_16)))
+        .hasMessage("line 1: the text is not valid UTF-8; save the file as UTF-8");
+  }
+
+  @Test
   void encodingsAndJsonGiveTheSameDefinition() {
     var json = parse(DOOR).json();
     assertThat(
@@ -115,7 +121,6 @@ type: string | enum: &a [*a] | 11 | no complete anchor
                 parse(
                     "x-b: &b { type: array }\n"
                         + DOOR.replace("type: string", "type: string, <<: *b")),
-                FlowType.parse(DOOR.getBytes(UTF_16)),
                 parse(json),
                 parse(json.replace("{", "{\n\t")),
                 FlowType.ofStored(json)))

@@ -1,7 +1,6 @@
 package dev.inorder.kafka;
 
 import static dev.inorder.kafka.SecurityCheck.PROTOCOL;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.text.Redaction;
@@ -95,10 +94,12 @@ public record KafkaProperties(Settings settings, String variable, String service
   private static Map<String, String> load(Path file) {
     var given = new Properties();
     try {
-      // Kafka's own tools read the file as ISO 8859-1.
-      given.load(new StringReader(TextFile.read(file, ISO_8859_1)));
+      given.load(new StringReader(TextFile.read(file)));
     } catch (IOException | IllegalArgumentException e) {
       throw new Unusable("cannot be read: %s", Redaction.of(e.toString()));
+    }
+    if (TextFile.isMalformed(given.toString())) {
+      throw new Unusable(TextFile.NOT_UTF_8);
     }
     Map<String, String> client = new TreeMap<>();
     given.stringPropertyNames().forEach(name -> client.put(name, given.getProperty(name).trim()));

@@ -27,7 +27,6 @@ import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -285,8 +284,6 @@ public @Command(
 
   /** The value of {@code --data}: inline JSON, a file or standard input. */
   static final class DataOption {
-    private static final byte[] BOM = "\uFEFF".getBytes(UTF_8);
-
     /** Leaves space in the request for the event id, the kind and the other members. */
     private static final int MAX_BYTES = Limits.TYPED_BODY_BYTES - 4 * 1024;
 
@@ -300,15 +297,12 @@ public @Command(
             "is larger than %d KiB; the limit for an event is %d KiB in canonical form"
                 .formatted(MAX_BYTES / 1024, Limits.TYPED_EVENT_BYTES / 1024));
       }
-      if (Arrays.equals(Arrays.copyOf(bytes, BOM.length), BOM)) {
-        bytes = Arrays.copyOfRange(bytes, BOM.length, bytes.length);
-      }
       if (StrictJson.read(bytes) instanceof StrictJson.Reading.NotJson(var fault)) {
         throw invalid(
             fault.detail()
                 + (option.matches("[\\w./~].*") ? "; to read a file, use --data @FILE" : ""));
       }
-      var json = new String(bytes, UTF_8).strip();
+      var json = StrictJson.withoutBom(new String(bytes, UTF_8)).strip();
       if (!json.startsWith("{")) {
         throw invalid("must be a JSON object, such as {\"total\":12.50}");
       }

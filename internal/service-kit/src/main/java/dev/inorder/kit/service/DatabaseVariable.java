@@ -77,6 +77,9 @@ public record DatabaseVariable(Settings settings, String name) {
             .map(String::strip)
             .filter(line -> !line.isEmpty() && !line.startsWith("#"))
             .toList();
+    if (lines.stream().anyMatch(TextFile::isMalformed)) {
+      throw new SettingsInvalid(place + " " + TextFile.NOT_UTF_8);
+    }
     var value = settings.option(place, lines.size() == 1 ? lines.getFirst() : "");
     if (!isUrl(value.text()) && !SQLITE_PATH.matcher(value.text()).matches()) {
       throw new SettingsInvalid(

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
 import dev.inorder.kit.service.Settings.SettingsInvalid;
+import dev.inorder.kit.text.TextFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,9 @@ record SecretFormat<T>(
     for (int i = 0; i < lines.size(); i++) {
       var found = active(lines.get(i)).toList();
       entries.addAll(found);
+      if (found.stream().anyMatch(TextFile::isMalformed)) {
+        throw new SettingsInvalid("%s, line %d %s".formatted(source, i + 1, TextFile.NOT_UTF_8));
+      }
       if (found.stream().anyMatch(entry -> parse.apply(entry).isEmpty())) {
         throw new SettingsInvalid("%s, line %d: expected %s".formatted(source, i + 1, rule));
       }

@@ -1,38 +1,34 @@
 package dev.inorder.kit.text;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 
-/** Reads a small configuration file as editors and shells save it. */
+/** Reads a small configuration file. */
 public final class TextFile {
+  public static final String NOT_UTF_8 = "is not valid UTF-8; save the file as UTF-8";
   private static final int MAX_BYTES = 16 << 20;
 
   private TextFile() {}
 
-  /** UTF-8, or UTF-16 with a BOM. BOMs are dropped, and invalid bytes become U+FFFD. */
+  /**
+   * The text, without BOMs. Invalid bytes become U+FFFD, so that one in a comment cannot keep a
+   * revoked token valid; see {@link #isMalformed}.
+   */
   public static String read(Path file) throws IOException {
-    return read(file, UTF_8);
-  }
-
-  /** The same, with another charset for a file that is not valid UTF-8. */
-  public static String read(Path file, Charset fallback) throws IOException {
     try (var in = Files.newInputStream(file)) {
       var bytes = in.readNBytes(MAX_BYTES + 1);
       if (bytes.length > MAX_BYTES) {
         throw new IOException("the file is larger than 16 MiB");
       }
-      int start = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
-      boolean isUtf8 = Arrays.equals(bytes, new String(bytes, UTF_8).getBytes(UTF_8));
-      var charset = isUtf8 ? UTF_8 : fallback;
-      return new String(bytes, start == 0xFEFF || start == 0xFFFE ? UTF_16 : charset)
-          .replace("\uFEFF", "");
+      return new String(bytes, UTF_8).replace("\uFEFF", "");
     }
+  }
+
+  /** Whether a part of a file's text came from bytes that are not UTF-8. */
+  public static boolean isMalformed(String text) {
+    return text.contains("\uFFFD");
   }
 }

@@ -58,6 +58,8 @@ public record Authorities(X509TrustManager trust, SSLSocketFactory sockets) {
         throw new CertificateException("no certificate found in " + file);
       }
       return certificates;
+    } catch (CertificateException e) {
+      throw new CertificateException(e.getMessage() + "; it must be PEM in UTF-8, or DER", e);
     }
   }
 }

@@ -53,7 +53,7 @@ public final class ServerKey {
       throw new GeneralSecurityException(
           "no PKCS#8 private key found in "
               + file
-              + "; convert an older key format with openssl pkcs8 -topk8 -nodes");
+              + "; it must be PEM in UTF-8. Convert an older key format with openssl pkcs8 -topk8 -nodes");
     }
     var encoded = new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(pem.group(1)));
     return KeyFactory.getInstance(algorithm).generatePrivate(encoded);

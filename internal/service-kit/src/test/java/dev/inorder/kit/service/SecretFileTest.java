@@ -1,5 +1,6 @@
 package dev.inorder.kit.service;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -55,10 +56,24 @@ class SecretFileTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-  void bomCommentsQuotesAndSpacesAreAccepted(String charset) throws Exception {
-    Files.writeString(
-        file(), "\uFEFF a : 1 # Zoë\r\n\r\n\"a:2\",\ta:3,\r", Charset.forName(charset));
+  @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
+  void utf16IsRefusedWithItsCause(String charset) throws Exception {
+    Files.writeString(file(), "\uFEFF# ours\na:1", Charset.forName(charset));
+    assertThatThrownBy(this::open)
+        .hasMessage("FILE, line 1 is not valid UTF-8; save the file as UTF-8");
+  }
+
+  @Test
+  void commentInAnotherCharsetStillRevokes() throws Exception {
+    var secret = open("a:1\na:2");
+    Files.writeString(file(), "#a:1 Zoë\na:2", ISO_8859_1);
+    clock.addAndGet(SecretFile.REST.toNanos());
+    assertThat(secret.get()).isEqualTo("a:2");
+  }
+
+  @Test
+  void bomCommentsQuotesAndSpacesAreAccepted() throws Exception {
+    Files.writeString(file(), "\uFEFF a : 1 # Zoë\r\n\r\n\"a:2\",\ta:3,\r");
     assertThat(open().get()).isEqualTo("a:1,a:2,a:3");
   }
 

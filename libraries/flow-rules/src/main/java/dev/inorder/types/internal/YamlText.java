@@ -1,6 +1,5 @@
 package dev.inorder.types.internal;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.inorder.event.StrictJson;
@@ -33,14 +32,12 @@ final class YamlText {
   private YamlText() {}
 
   static String decode(byte[] bytes) {
-    if (bytes.length > 1 && (bytes[0] & 0xFE) == 0xFE && (bytes[0] ^ bytes[1]) == 1) {
-      return new String(bytes, UTF_16); // It starts with the byte order mark of UTF-16.
-    }
     return StrictJson.decode(bytes)
+        .map(StrictJson::withoutBom)
         .orElseThrow(() ->
             new InvalidFlowType(
-                lineOf(new String(bytes, UTF_8), 0xFFFD), "the text is not valid UTF-8"))
-        .replaceFirst("^\uFEFF", "");
+                lineOf(new String(bytes, UTF_8), 0xFFFD),
+                "the text is not valid UTF-8; save the file as UTF-8"));
   }
 
   /** Rewrites what JSON allows and YAML does not. Other text stays as it is. */

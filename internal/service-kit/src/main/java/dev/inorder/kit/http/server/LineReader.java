@@ -26,7 +26,6 @@ final class LineReader implements AutoCloseable {
   private static final int CHUNK = BodyMemory.SHORT;
 
   private static final int LARGEST_GROUP = 1_000;
-  private static final byte[] BOM = "\uFEFF".getBytes(UTF_8);
 
   private final InputStream in;
   private final BodyMemory memory;
@@ -96,13 +95,8 @@ final class LineReader implements AutoCloseable {
   }
 
   private boolean isBlank(int start, int end) {
-    boolean hasBom =
-        Arrays.equals(buffer, start, Math.min(end, start + BOM.length), BOM, 0, BOM.length);
-    int at = hasBom ? start + BOM.length : start;
-    while (at < end && Character.isWhitespace(buffer[at])) {
-      at++;
-    }
-    return at == end;
+    return buffer[start] != '{'
+        && new String(buffer, start, end - start, UTF_8).replace("\uFEFF", "").isBlank();
   }
 
   @Override
