@@ -88,6 +88,13 @@ class NodeSettingsTest {
     }
   }
 
+  @Test
+  void syntaxErrorInJsonDoesNotShowAnUnquotedSecret() {
+    assertThatThrownBy(() -> read("{\"name\": \"a\",\n\"tokens\": hunter2}", Map.of()))
+        .hasMessageContaining(":2: syntax error")
+        .hasMessageNotContaining("hunter2");
+  }
+
   private static void assertWhole(NodeSettings settings) {
     var outbox = (Storage.Server) settings.producer().database();
     var inbox = (Storage.Server) settings.consumer().database();

@@ -32,9 +32,8 @@ class JsonCommentsTest {
   }
 
   @Test
-  void yamlInsideJsonKeepsItsSlashes() {
-    var type =
-        parse("{\"type\": t, events: {e: {1: {title: http://a//b, description: 'c // d'}}}}");
+  void yamlInFlowStyleKeepsItsSlashes() {
+    var type = parse("{type: t, events: {e: {1: {title: http://a//b, description: 'c // d'}}}}");
 
     assertThat(type.json()).contains("http://a//b", "c // d");
   }
@@ -45,7 +44,11 @@ class JsonCommentsTest {
       quoteCharacter = '`',
       textBlock =
           """
-          {"type": "t"~/* open~}                    | 2 | the comment that starts with /* has no */
+          {"type": "t"~/* open~}                    | 3 | end-of-input in a comment
+          {"type": "t",~"events": {}                | 2 | expected close marker for Object;
+          {"type":~t}                               | 2 | is read as JSON
+          {"type": "t",~"type": "u"}                | 2 | is given twice
+          {"type": "t"}~{}                          | 2 | a second document
           /*~*/ {"type": "t",~"typo": 1}            | 3 | unknown key "typo"
           type: t~// states: none                   | 2 | this comment is read as a key
           {"type": "t",~"//": "a note"}             | 2 | this comment is read as a key

@@ -39,7 +39,6 @@ public final class YamlReader {
 
   private final Iterator<Event> events;
   private final Rules rules;
-  private final boolean isJson;
   private final Element.Source source = new Element.Source();
   private final Map<Anchor, JsonNode> anchors = new HashMap<>();
   private int line = 1;
@@ -69,6 +68,26 @@ public final class YamlReader {
     public int bytes() {
       return bytes;
     }
+
+    /** In settings, a long word in the wrong place may be a secret. */
+    private String shown(String word) {
+      return this == CONFIGURATION && word.matches("(?s)(?=.*[^a-z_-]).{6,}|.{16,}") ? "…" : word;
+    }
+
+    /** The place of a key that is about to be added to an object. */
+    JsonPointer member(ObjectNode object, JsonPointer at, String key, int line) {
+      if (object.has(key)) {
+        throw new InvalidFlowType(line, "the key \"%s\" is given twice".formatted(shown(key)));
+      }
+      var member = at.appendProperty(key);
+      if (member.length() > PATH_CHARACTERS) {
+        throw new InvalidFlowType(
+            line,
+            "the keys on the path to a value may have at most %d characters in total"
+                .formatted(PATH_CHARACTERS));
+      }
+      return member;
+    }
   }
 
   private YamlReader(String text, Rules rules) {
@@ -80,7 +99,6 @@ public final class YamlReader {
             .build();
     this.events = new Parse(settings).parseString(text).iterator();
     this.rules = rules;
-    this.isJson = text.strip().startsWith("{");
   }
 
   public static Element read(byte[] bytes, Rules rules) {
@@ -92,7 +110,10 @@ public final class YamlReader {
     if (bytes.length > rules.bytes) {
       throw new InvalidFlowType(1, rules.sizeRule);
     }
-    var text = YamlText.fromJson(prepare.apply(YamlText.decode(bytes)));
+    var text = prepare.apply(YamlText.decode(bytes));
+    if (JsonReader.isJson(text)) {
+      return JsonReader.read(text, rules);
+    }
     var reader = new YamlReader(text, rules);
     try {
       return reader.document();
@@ -160,24 +181,15 @@ public final class YamlReader {
   }
 
   private JsonNode scalar(ScalarEvent scalar) {
-    if (rules != Rules.CONFIGURATION) {
-      return YamlScalars.read(scalar, line);
-    }
-    var value = YamlScalars.verbatim(scalar, line);
-    return isJson && value.isNull() ? NODES.nullNode() : value;
-  }
-
-  /** In settings, a long word in the wrong place may be a secret. */
-  private String shown(String word) {
-    return rules == Rules.CONFIGURATION && word.matches("(?s)(?=.*[^a-z_-]).{6,}|.{16,}")
-        ? "…"
-        : word;
+    return rules == Rules.CONFIGURATION
+        ? YamlScalars.verbatim(scalar, line)
+        : YamlScalars.read(scalar, line);
   }
 
   private JsonNode collection(CollectionStartEvent start, JsonPointer at, int depth) {
     YamlScalars.tag(start.getTag(), List.of("map", "seq"), line);
     if (depth > Limits.PAYLOAD_DEPTH) {
-      throw tooDeep();
+      throw tooDeep(line);
     }
     if (start instanceof MappingStartEvent) {
       return mapping(at, depth);
@@ -201,16 +213,7 @@ public final class YamlReader {
         merge(value(next(), at.appendProperty("<<"), depth + 1), merged);
         continue;
       }
-      if (object.has(key.getValue())) {
-        throw invalid("the key \"%s\" is given twice".formatted(shown(key.getValue())));
-      }
-      var member = at.appendProperty(key.getValue());
-      if (member.length() > PATH_CHARACTERS) {
-        throw invalid(
-            "the keys on the path to a value may have at most "
-                + PATH_CHARACTERS
-                + " characters in total");
-      }
+      var member = rules.member(object, at, key.getValue(), line);
       source.lines.put(member.toString(), line);
       key.getAnchor().ifPresent(anchor -> anchors.put(anchor, NODES.textNode(key.getValue())));
       object.set(key.getValue(), value(next(), member, depth + 1));
@@ -239,10 +242,10 @@ public final class YamlReader {
     if (value == null) {
       throw invalid(
           "the alias *%s has no complete anchor before it; quote text that starts with *"
-              .formatted(shown(alias.getValue())));
+              .formatted(rules.shown(alias.getValue())));
     }
     if (depth(value) > Limits.PAYLOAD_DEPTH) {
-      throw tooDeep();
+      throw tooDeep(line);
     }
     aliasedCharacters += JsonTrees.write(value).length();
     if (aliasedCharacters > rules.bytes) {
@@ -265,8 +268,9 @@ public final class YamlReader {
     return mark.getLine() + 1;
   }
 
-  private InvalidFlowType tooDeep() {
-    return invalid("a definition may be nested at most " + Limits.PAYLOAD_DEPTH + " levels deep");
+  static InvalidFlowType tooDeep(int line) {
+    return new InvalidFlowType(
+        line, "a definition may be nested at most " + Limits.PAYLOAD_DEPTH + " levels deep");
   }
 
   private InvalidFlowType invalid(String reason) {

@@ -65,7 +65,7 @@ public final class YamlScalars {
     return name;
   }
 
-  private static JsonNode number(String text, int line) {
+  static JsonNode number(String text, int line) {
     if (text.matches("0[0-9]+")) {
       throw new InvalidFlowType(line, "put " + text + " in quotes, or remove its leading zero");
     }
