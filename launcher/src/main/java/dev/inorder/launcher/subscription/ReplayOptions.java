@@ -3,8 +3,8 @@ package dev.inorder.launcher.subscription;
 import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.inorder.types.internal.Durations;
 import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -21,7 +21,6 @@ import picocli.CommandLine.Option;
 /** The options that select a replay's events. */
 final class ReplayOptions {
   private static final Pattern SEQS = Pattern.compile("(\\d{1,18})?(-|\\.\\.)?(\\d{1,18})?");
-  private static final Pattern AGE = Pattern.compile("(\\d{1,6}) ?([SMHD])");
 
   @Option(
       names = "--seq",
@@ -76,15 +75,8 @@ final class ReplayOptions {
     });
   }
 
-  /** Adds only the filters that were given, since release 0.4 refuses those that it lacks. */
   ObjectNode addTo(ObjectNode request) {
-    request.put("missed", isOnlyMissed);
-    if (isOnlySkipped) {
-      request.put("skipped", true);
-    }
-    if (isResend) {
-      request.put("resend", true);
-    }
+    request.put("missed", isOnlyMissed).put("skipped", isOnlySkipped).put("resend", isResend);
     flow.ifPresent(id -> request.put("flow_id", id));
     kinds.forEach(kind -> request.withArrayProperty("kinds").add(kind));
     seq.ifPresent(text -> addSeqs(request, text));
@@ -110,12 +102,11 @@ final class ReplayOptions {
 
   /** A time without an offset is in this machine's zone. */
   private static Instant time(String option, String given) {
-    var text = given.strip().toUpperCase(Locale.ROOT);
-    var age = AGE.matcher(text);
-    if (age.matches()) {
-      var period = age.group(2).equals("D") ? "P" : "PT";
-      return Instant.now().minus(Duration.parse(period + age.group(1) + age.group(2)));
+    var age = Durations.parse(given);
+    if (age.isPresent()) {
+      return Instant.now().minus(age.get());
     }
+    var text = given.strip().toUpperCase(Locale.ROOT);
     try {
       var zone = ZoneId.systemDefault();
       if (!text.contains(":")) {

@@ -355,7 +355,8 @@ public final class SubscriptionsCommand extends ClientCommand {
   /** A count that has stopped at its limit may lack the repeats. */
   private void confirm(ObjectNode request) {
     var plan = client().preview(request);
-    boolean isOfUnhandled = request.path("missed").asBoolean() || request.has("skipped");
+    boolean isOfUnhandled =
+        request.path("missed").asBoolean() || request.path("skipped").asBoolean();
     boolean mayRepeat = plan.path("repeated").asLong() > 0 || !plan.path("counted_all").asBoolean();
     var question =
         "Replay %s for subscription %s?".formatted(MissText.events(plan.path("events")), name);
