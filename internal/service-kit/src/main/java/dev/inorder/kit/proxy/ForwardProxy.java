@@ -71,13 +71,10 @@ public record ForwardProxy(String variable, URI url, Optional<Login> login) {
 
   /** For a client of the JDK or OkHttp, which resolves the name each time that it connects. */
   public Proxy address() {
-    var authority = url.getRawAuthority();
-    int colon = authority.lastIndexOf(':');
+    var parts = Proxies.parts(url);
     return new Proxy(
         Proxy.Type.HTTP,
-        InetSocketAddress.createUnresolved(
-            Hosts.bare(authority.substring(0, colon)),
-            Integer.parseInt(authority.substring(colon + 1))));
+        InetSocketAddress.createUnresolved(Hosts.bare(parts.getHost()), parts.getPort()));
   }
 
   /** The value of {@code Proxy-Authorization}, which must never be sent inside a tunnel. */

@@ -1,11 +1,10 @@
 package dev.inorder.kit.proxy;
 
+import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
-import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.ToLongFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads the host of a URL without resolving it. */
@@ -19,7 +18,7 @@ final class Hosts {
 
   /** The address, if the host is one. */
   static Optional<InetAddress> address(String host) {
-    return host.contains(":") ? ipv6(host) : ipv4(host, Long::parseLong);
+    return literal(host, InetAddress::ofLiteral);
   }
 
   /**
@@ -29,38 +28,15 @@ final class Hosts {
   static boolean isLocal(String host) {
     return !(host.contains(".") || host.contains(":"))
         || bare(host).matches("(.*\\.)?localhost(\\.localdomain)?")
-        || Stream.of(address(host), ipv4(host, Long::decode))
+        || Stream.of(address(host), literal(host, Inet4Address::ofPosixLiteral))
             .flatMap(Optional::stream)
             .anyMatch(address -> address.isLoopbackAddress() || address.isAnyLocalAddress());
   }
 
-  /** The JDK never resolves a host in brackets. */
-  private static Optional<InetAddress> ipv6(String host) {
+  private static Optional<InetAddress> literal(String host, Function<String, InetAddress> parse) {
     try {
-      return Optional.of(InetAddress.getByName("[" + bare(host) + "]"));
-    } catch (UnknownHostException e) {
-      return Optional.empty();
-    }
-  }
-
-  /** Reads up to four numbers. The last one fills the remaining bytes, as in {@code 127.1}. */
-  private static Optional<InetAddress> ipv4(String host, ToLongFunction<String> number) {
-    if (!bare(host).matches("\\d\\w*(\\.\\d\\w*){0,3}")) {
-      return Optional.empty();
-    }
-    try {
-      var parts = Stream.of(bare(host).split("\\.")).mapToLong(number).toArray();
-      long address = 0;
-      for (int i = 0; i < parts.length; i++) {
-        int bits = i < parts.length - 1 ? Byte.SIZE : Integer.SIZE - i * Byte.SIZE;
-        if (parts[i] >= 1L << bits) {
-          return Optional.empty();
-        }
-        address = (address << bits) | parts[i];
-      }
-      return Optional.of(
-          InetAddress.getByAddress(ByteBuffer.allocate(4).putInt((int) address).array()));
-    } catch (NumberFormatException | UnknownHostException e) {
+      return Optional.of(parse.apply(bare(host)));
+    } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
   }

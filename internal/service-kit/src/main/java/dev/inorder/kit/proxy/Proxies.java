@@ -4,10 +4,13 @@ import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.text.Redaction;
+import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.net.IDN;
 import java.net.InetAddress;
+import java.net.MalformedURLException;
 import java.net.URI;
+import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -44,7 +47,7 @@ public final class Proxies {
 
   /** The proxy for one URL. No variable is read, and so none is refused, if the URL is local. */
   public static Optional<ForwardProxy> select(Settings settings, URI url) {
-    return Hosts.isLocal(host(url)) ? Optional.empty() : from(settings).select(url);
+    return Hosts.isLocal(parts(url).getHost()) ? Optional.empty() : from(settings).select(url);
   }
 
   /** Whether this class reads the variable. */
@@ -54,9 +57,9 @@ public final class Proxies {
 
   /** The proxy for an http or https URL; throws like the other form. */
   public Optional<ForwardProxy> select(URI url) {
-    var port = url.getRawAuthority().replaceFirst(".*?(?::(\\d*))?$", "$1");
-    int usual = url.getScheme().equals("https") ? 443 : 80;
-    return select(url.getScheme(), host(url), port.isEmpty() ? usual : Integer.parseInt(port));
+    var parts = parts(url);
+    int port = parts.getPort() < 0 ? parts.getDefaultPort() : parts.getPort();
+    return select(url.getScheme(), parts.getHost(), port);
   }
 
   /**
@@ -79,9 +82,13 @@ public final class Proxies {
     return proxy;
   }
 
-  /** {@link URI#getHost} is null if the host has an underscore. */
-  private static String host(URI url) {
-    return url.getRawAuthority().replaceAll("^.*@|:\\d*$", "");
+  /** A URI has neither host nor port if its host has an underscore, but a URL has both. */
+  static URL parts(URI url) {
+    try {
+      return url.toURL();
+    } catch (MalformedURLException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** A SOCKS proxy in this variable is usual, and is meant for the programs that support one. */
