@@ -1,22 +1,26 @@
 package dev.inorder.storage.postgres;
 
-import java.sql.DriverManager;
-import java.sql.SQLException;
-import java.time.Duration;
-import java.util.HashMap;
+import static java.util.stream.Collectors.toMap;
+
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.postgresql.jdbcurlresolver.PgServiceConfParser;
+import org.postgresql.Driver;
+import org.postgresql.PGProperty;
 
 /** What the JDBC driver makes of a URL. */
 public final class DriverUrls {
+  /** The names of the driver's parameters, apart from those for the address. */
+  public static final List<String> PARAMETERS =
+      Stream.of(PGProperty.values())
+          .map(PGProperty::getName)
+          .filter(name -> !name.startsWith("PG"))
+          .toList();
+
   /**
    * These log a malformed URL with its password. A logger keeps its level only while referenced.
    */
@@ -24,7 +28,7 @@ public final class DriverUrls {
       List.of(
           Logger.getLogger("org.postgresql.Driver"),
           Logger.getLogger("org.postgresql.util.PGPropertyUtil"),
-          Logger.getLogger(PgServiceConfParser.class.getName()));
+          Logger.getLogger("org.postgresql.jdbcurlresolver.PgServiceConfParser"));
 
   static {
     PARSER_LOGS.forEach(log -> log.setLevel(Level.OFF));
@@ -32,62 +36,14 @@ public final class DriverUrls {
 
   private DriverUrls() {}
 
-  /** The value of every property that the driver has, or nothing if it rejects the URL. */
+  /** The properties that the URL or its service file sets, or nothing if the driver rejects it. */
   public static Optional<Map<String, String>> parse(String url) {
-    return parse(url, new Properties());
-  }
-
-  private static Optional<Map<String, String>> parse(String url, Properties given) {
     try {
-      var properties = DriverManager.getDriver(url).getPropertyInfo(url, given);
-      return Optional.of(
-          Stream.of(properties)
-              .collect(
-                  Collectors.toMap(
-                      property -> property.name,
-                      property -> Objects.requireNonNullElse(property.value, ""))));
-    } catch (SQLException | RuntimeException e) {
+      return Optional.ofNullable(Driver.parseURL(url, new Properties()))
+          .map(all ->
+              all.stringPropertyNames().stream().collect(toMap(name -> name, all::getProperty)));
+    } catch (RuntimeException e) {
       return Optional.empty();
-    }
-  }
-
-  /**
-   * The {@code host}, {@code port}, {@code dbname} and {@code user} that a service connects to,
-   * with commas between several, or nothing if the driver rejects the URL.
-   */
-  public static Optional<Map<String, String>> target(String text) {
-    var url = new PostgresUrl(text);
-    Map<String, String> target = new HashMap<>();
-    for (var host : url.hostUrls()) {
-      var all = parse(host, url.properties());
-      if (all.isEmpty()) {
-        return Optional.empty();
-      }
-      var user = all.get().getOrDefault("user", "");
-      var login = user.isEmpty() ? System.getProperty("user.name") : user;
-      var database = all.get().getOrDefault("PGDBNAME", "");
-      target.put("user", login);
-      target.put("dbname", database.isEmpty() ? login : database);
-      target.merge("host", all.get().getOrDefault("PGHOST", ""), "%s,%s"::formatted);
-      target.merge("port", all.get().getOrDefault("PGPORT", ""), "%s,%s"::formatted);
-    }
-    return Optional.of(target);
-  }
-
-  /** The entry of this name in the service file, if the driver can read it. */
-  public static Optional<Map<String, String>> service(String name) {
-    return Optional.ofNullable(PgServiceConfParser.getServiceProperties(name))
-        .map(entry ->
-            entry.stringPropertyNames().stream()
-                .collect(Collectors.toMap(key -> key, entry::getProperty)));
-  }
-
-  /** Whether a login with this URL succeeds, with five seconds for each host. */
-  public static boolean canLogIn(String url) {
-    try (var ignored = new Connector(new PostgresUrl(url)).connect(Duration.ofSeconds(5))) {
-      return true;
-    } catch (SQLException e) {
-      return false;
     }
   }
 }

@@ -18,7 +18,6 @@ public interface Login {
 
   /** Opens a connection to one of the URL's hosts. It belongs to no pool. */
   default Connection open(String hostUrl, Properties parameters) throws SQLException {
-    TlsSockets.install(parameters);
     return DriverManager.getConnection(hostUrl, parameters);
   }
 

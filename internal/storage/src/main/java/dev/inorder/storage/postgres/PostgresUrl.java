@@ -32,7 +32,7 @@ public final class PostgresUrl {
   private static final String SCHEMA = "currentSchema";
 
   /** Ours, not the driver's: the consumer's first schema, in the URL of another source's. */
-  private static final String FIRST_SCHEMA = "inorderFirstSchema";
+  public static final String FIRST_SCHEMA = "inorderFirstSchema";
 
   /** In bytes; PostgreSQL truncates longer names. */
   public static final int LONGEST_SCHEMA = 63;

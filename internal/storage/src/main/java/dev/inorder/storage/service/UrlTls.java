@@ -1,118 +1,115 @@
 package dev.inorder.storage.service;
 
 import dev.inorder.kit.service.Setting;
-import dev.inorder.kit.text.TextFile;
-import dev.inorder.storage.postgres.TlsSockets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Completes the TLS parameters of a URL, and refuses those that would have no effect.
+ * Chooses the driver's parameters with which it honours those for TLS, or refuses the URL.
  *
  * @param parameters in the driver's spelling; they are changed in place
  */
 record UrlTls(Setting setting, Map<String, String> parameters) {
   private static final String ROOT = "sslrootcert";
   private static final String MODE = "sslmode";
+  private static final String FACTORY = "sslfactory";
+  private static final String OF_FILES = "org.postgresql.ssl.LibPQFactory";
+  private static final String OF_JVM = "org.postgresql.ssl.DefaultJavaSSLFactory";
 
   /** Applies what libpq assumes and the driver does not. */
   void addLibpqDefaults(Map<String, String> environment) {
-    var driverHome = System.getProperty("user.home");
-    var home = Path.of(environment.getOrDefault("HOME", driverHome));
-    // Where the driver verifies the server by itself, its own file comes first.
-    if (!has(ROOT) && !hasOtherFactory() && mode().startsWith("verify")) {
-      addIfExists(ROOT, Path.of(driverHome, ".postgresql/root.crt"));
+    if (!has(ROOT) && readsFiles() && (isEncrypted() || isSslTrue())) {
+      inHome("root.crt", environment).ifPresent(file -> parameters.put(ROOT, file.toString()));
     }
-    // That file may be for another server, and libpq then still connects unless TLS is required.
-    if (!has(ROOT) && !hasOtherFactory() && (isEncrypted() || isSslTrue())) {
-      addIfExists(ROOT, home.resolve(".postgresql/root.crt"));
-    }
-    if (has(ROOT) && !has("sslcrl") && !has("sslcrldir") && !hasOtherFactory()) {
-      addIfExists("sslcrl", home.resolve(".postgresql/root.crl"));
-    }
+    require(
+        !has(ROOT) || mode().equals("disable") || inHome("root.crl", environment).isEmpty(),
+        "cannot use ~/.postgresql/root.crl, because the JDBC driver reads no revocation list; write a jdbc:postgresql:// URL to connect without it");
     // To libpq, ssl=true means require. The driver's verify-full is kept wherever it can succeed.
-    if (isSslTrue() && (has(MODE) ? !isEncrypted() : !has(ROOT) && !hasOtherFactory())) {
+    if (isSslTrue() && (has(MODE) ? !isEncrypted() : !has(ROOT) && readsFiles())) {
       parameters.put(MODE, "require");
     }
   }
 
-  /** Whether the parameters say or imply how the connection is protected. */
-  boolean namesMode() {
-    return has(MODE) || isSslTrue() || is(ROOT, TlsSockets.SYSTEM);
+  /** The driver looks in the JVM's home folder, and libpq in that of the environment. */
+  private static Optional<Path> inHome(String name, Map<String, String> environment) {
+    return Stream.of(System.getProperty("user.home"), environment.getOrDefault("HOME", ""))
+        .filter(home -> !home.isEmpty())
+        .map(home -> Path.of(home, ".postgresql", name))
+        .filter(Files::exists)
+        .findFirst();
   }
 
-  private void addIfExists(String name, Path file) {
-    if (Files.exists(file)) {
-      parameters.put(name, file.toString());
-    }
-  }
-
-  void check() {
+  void complete() {
     parameters.remove(ROOT, "");
-    if ("disable".equals(parameters.remove("sslcertmode"))) {
-      parameters.put("sslcert", "");
-      parameters.put("sslkey", "");
-    }
-    if (is(ROOT, TlsSockets.SYSTEM)) {
-      parameters.putIfAbsent(MODE, "verify-full");
-      require(
-          is(MODE, "verify-full"),
-          "has sslrootcert=system, which needs sslmode=verify-full: anyone can get a certificate from a public authority");
-    }
-    require(
-        !is("sslNegotiation", "direct") || isEncrypted(),
-        "has sslnegotiation=direct, which needs sslmode=require, verify-ca or verify-full");
-    require(
-        !is("ssl_min_protocol_version", "TLSv1.3") || !is("ssl_max_protocol_version", "TLSv1.2"),
-        "has an ssl_min_protocol_version above its ssl_max_protocol_version");
-    if (hasOtherFactory()) {
-      checkFactory(parameters.getOrDefault("sslfactory", ""));
-    } else if (!is(MODE, "disable")) {
-      checkFiles();
-    }
-  }
-
-  private void checkFactory(String factory) {
-    boolean ignoresRoot =
-        is(ROOT, TlsSockets.SYSTEM)
-            ? !factory.endsWith(".DefaultJavaSSLFactory")
-            : factory.endsWith(".NonValidatingFactory");
-    for (var name : Stream.concat(Stream.of(ROOT), TlsSockets.OWN_PARAMETERS.stream()).toList()) {
-      require(
-          !has(name) || (name.equals(ROOT) && !ignoresRoot),
-          "has an sslfactory that would ignore %s; remove one of them".formatted(name));
-    }
-  }
-
-  private void checkFiles() {
-    require(
-        (!has("sslcrl") && !has("sslcrldir")) || has(ROOT) || mode().startsWith("verify"),
-        "has a revocation list, which needs sslrootcert");
-    for (var name : List.of(ROOT, "sslcrl", "sslcrldir", "sslcert", "sslkey")) {
-      if (has(name) && !(name.equals(ROOT) && is(ROOT, TlsSockets.SYSTEM))) {
-        require(
-            Setting.existing(parameters.getOrDefault(name, ""))
-                .filter(Files::isReadable)
-                .isPresent(),
-            "has an %s that does not exist or cannot be read; a relative path starts at the working directory, and ~ is not expanded"
-                .formatted(name));
+    if ("system".equals(parameters.get(ROOT))) {
+      useAuthoritiesOfJvm();
+    } else if (has(ROOT) && !mode().equals("disable")) {
+      requireFactory(ROOT);
+      requireFile(ROOT);
+      // In a weaker mode, the driver would ignore the file.
+      if (!mode().startsWith("verify")) {
+        parameters.put(MODE, "verify-ca");
       }
     }
+    for (var name : List.of("sslcert", "sslkey")) {
+      if (has(name) && !mode().equals("disable")) {
+        requireFactory(name);
+        requireFile(name);
+      }
+    }
+    // The driver takes every PEM key for an RSA key.
+    keyAlgorithm().ifPresent(algorithm -> parameters.putIfAbsent("pemKeyAlgorithm", algorithm));
     require(
-        !has("sslkey") || !isOtherPem(Path.of(parameters.getOrDefault("sslkey", ""))),
-        "has an sslkey in a PEM format that the driver cannot read; convert it with openssl pkcs8 -topk8 -nocrypt");
+        !"direct".equals(parameters.get("sslNegotiation")) || isEncrypted(),
+        "has sslNegotiation=direct, which needs sslmode=require, verify-ca or verify-full");
   }
 
-  private static boolean isOtherPem(Path key) {
-    try {
-      return TextFile.read(key).matches("(?s).*BEGIN (RSA|EC|ENCRYPTED) PRIVATE KEY.*");
-    } catch (IOException e) {
-      return false;
+  /** Empty without a readable client certificate, which the driver then reports. */
+  private Optional<String> keyAlgorithm() {
+    if (!has("sslcert") || mode().equals("disable")) {
+      return Optional.empty();
     }
+    try (var in = Files.newInputStream(Path.of(parameters.getOrDefault("sslcert", "")))) {
+      var first = CertificateFactory.getInstance("X.509").generateCertificate(in);
+      return Optional.of(first.getPublicKey().getAlgorithm());
+    } catch (IOException | CertificateException e) {
+      return Optional.empty();
+    }
+  }
+
+  private void useAuthoritiesOfJvm() {
+    parameters.putIfAbsent(MODE, "verify-full");
+    parameters.putIfAbsent(FACTORY, OF_JVM);
+    require(
+        mode().equals("verify-full"),
+        "has sslrootcert=system, which needs sslmode=verify-full: anyone can get a certificate from a public authority");
+    require(
+        OF_JVM.equals(parameters.get(FACTORY)),
+        "has an sslfactory that would ignore sslrootcert; remove one of them");
+    require(
+        !has("sslcert") && !has("sslkey"),
+        "has a client certificate, which needs a file as sslrootcert instead of system");
+  }
+
+  /** Of the driver's factories, only one reads files. Another vendor's may. */
+  private void requireFactory(String name) {
+    require(
+        readsFiles() || !parameters.getOrDefault(FACTORY, "").startsWith("org.postgresql."),
+        "has an sslfactory that would ignore %s; remove one of them".formatted(name));
+  }
+
+  private void requireFile(String name) {
+    require(
+        Setting.existing(parameters.getOrDefault(name, "")).filter(Files::isReadable).isPresent(),
+        "has an %s that does not exist or cannot be read; a relative path starts at the working directory, and ~ is not expanded"
+            .formatted(name));
   }
 
   private String mode() {
@@ -123,21 +120,16 @@ record UrlTls(Setting setting, Map<String, String> parameters) {
     return mode().matches("require|verify.*");
   }
 
-  private boolean isSslTrue() {
-    return is("ssl", "true") || is("ssl", "");
+  boolean isSslTrue() {
+    return parameters.getOrDefault("ssl", "false").matches("true|");
   }
 
-  private boolean hasOtherFactory() {
-    return has("sslfactory")
-        && !parameters.getOrDefault("sslfactory", "").endsWith(".LibPQFactory");
+  private boolean readsFiles() {
+    return !has(FACTORY) || OF_FILES.equals(parameters.get(FACTORY));
   }
 
   private boolean has(String name) {
     return !parameters.getOrDefault(name, "").isEmpty();
-  }
-
-  private boolean is(String name, String value) {
-    return value.equals(parameters.get(name));
   }
 
   private void require(boolean condition, String problem) {

@@ -30,7 +30,7 @@ class StorageSettingTest {
           """
           postgres://app:pw@my_db/orders | my_db/orders?user=app&password=pw
           postgresql://app:a+b&c@d#%2F@h:1/o | h:1/o?user=app&password=a%2Bb%26c@d#%2F
-          postgres://a:1,[::1]:2/o?target_session_attrs=read-write | a:1,[::1]:2/o?targetServerType=primary
+          postgres://a:1,[::1]:2/o?targetServerType=primary | a:1,[::1]:2/o?targetServerType=primary
           POSTGRES://h/o?sslmode=require&channel_binding=require | h/o?sslmode=require&channelBinding=require
           postgres://h?password=a@b | h/?password=a@b
           postgresql+psycopg://h/o?search_path=s | h/o?currentSchema=s
@@ -93,20 +93,6 @@ class StorageSettingTest {
         .isInstanceOf(SettingsInvalid.class)
         .hasMessageStartingWith("DB ")
         .hasMessageNotContaining("madeup");
-  }
-
-  @Test
-  void parameterOfAnotherToolGetsAWarning() {
-    assertThat(read("postgres://h/o?pgbouncer=true"))
-        .isEqualTo(new Storage.Server("jdbc:postgresql://h/o?pgbouncer=true"));
-    assertThat(warnings).singleElement().asString().contains("pgbouncer", "ignores");
-  }
-
-  @Test
-  void ignoredJdbcParameterStaysIgnoredWithAWarning() {
-    var url = "jdbc:postgresql://h/o?search_path=s";
-    assertThat(read(url)).isEqualTo(new Storage.Server(url));
-    assertThat(warnings).singleElement().asString().endsWith("did you mean currentSchema?");
   }
 
   @ParameterizedTest

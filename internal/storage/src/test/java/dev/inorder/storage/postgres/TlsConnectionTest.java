@@ -5,13 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
+import dev.inorder.kit.tls.Authorities;
 import dev.inorder.storage.service.Storage;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.sql.SQLException;
-import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isLocal")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("proof")
-class TlsSocketsTest {
+class TlsConnectionTest {
   private static final String CERTIFICATES =
       """
       key='-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes'
@@ -41,16 +40,9 @@ class TlsSocketsTest {
       openssl ec -in client.key -out old.key
       openssl pkcs12 -export -name user -in client.crt -inkey client.key -passout pass:word -out client.p12
       openssl x509 -in ca.crt -outform der -out ca.der
-      printf '[ca]\\ndefault_ca=c\\n[c]\\ndatabase=index\\ndefault_md=sha256\\ndefault_crl_days=2\\n' > conf
-      ca='openssl ca -config conf -cert ca.crt -keyfile ca.key'
-      touch index; mkdir lists
-      $ca -gencrl -out empty.crl; $ca -revoke server.crt; $ca -gencrl -out revoked.crl
-      cp empty.crl lists; openssl rehash lists
       chmod 600 *.key *.p12; chmod 755 .
       [ "$(id -u)" != 0 ] || chown postgres server.key
       """;
-
-  private static final String TRUST_STORE = "javax.net.ssl.trustStore";
 
   private Path folder;
   private PostgresServer server;
@@ -88,24 +80,16 @@ class TlsSocketsTest {
           127.0.0.1 | sslrootcert=@ca.der                                      | TLSv1.3
           localhost | sslmode=require&sslrootcert=@ca.crt                      | TLSv1.3
           127.0.0.1 | sslmode=verify-full&sslrootcert=@ca.crt                  | TLSv1.3
-          localhost | sslmode=verify-full&sslrootcert=@ca.crt&sslsni=0         | could not be verified
-          127.0.0.1 | sslmode=verify-ca&sslsni=0                               | SSL error
-          127.0.0.1 | sslmode=verify-ca&sslrootcert=@ca.crt&sslcrl=@empty.crl  | TLSv1.3
-          127.0.0.1 | sslmode=verify-ca&sslrootcert=@ca.crt&sslcrl=@revoked.crl | revoked
-          127.0.0.1 | sslmode=require&sslrootcert=@ca.crt&sslcrldir=@lists     | TLSv1.3
-          127.0.0.1 | sslmode=require&sslrootcert=@ca.crt&sslcrldir=@          | revocation status
-          127.0.0.1 | ssl_max_protocol_version=TLSv1.2                         | TLSv1.2
-          127.0.0.1 | ssl_min_protocol_version=TLSv1.3                         | TLSv1.3
+          localhost | sslmode=verify-full&sslrootcert=@ca.crt                  | could not be verified
+          127.0.0.1 | sslmode=verify-ca                                        | root certificate file
           127.0.0.1 | sslcert=@client.crt&sslkey=@client.key                   | TLSv1.3 /CN=client
           127.0.0.1 | sslcert=@client.crt&sslkey=@client.key&sslrootcert=@ca.crt | TLSv1.3 /CN=client
           127.0.0.1 | sslkey=@client.p12&sslpassword=word&sslrootcert=@ca.crt  | TLSv1.3 /CN=client
-          127.0.0.1 | sslkey=@client.p12&sslpassword=wrong&sslrootcert=@ca.crt | SSL error
-          127.0.0.1 | sslcert=@client.crt&sslkey=@old.key                      | openssl pkcs8
-          127.0.0.1 | sslcert=@client.crt&sslkey=@client.key&sslcertmode=disable&sslsni=1 | TLSv1.3.
+          127.0.0.1 | sslkey=@client.p12&sslpassword=wrong&sslrootcert=@ca.crt | Could not
+          127.0.0.1 | sslcert=@client.crt&sslkey=@old.key                      | Could not read SSL key file
           127.0.0.1 | channel_binding=require                                  | Channel binding is required
-          127.0.0.1 | require_auth=scram-sha-256                               | requireAuth
-          127.0.0.1 | gssencmode=require                                       | GSS
-          127.0.0.1 | target_session_attrs=standby                             | Could not find a server
+          127.0.0.1 | requireAuth=scram-sha-256                                | requireAuth
+          127.0.0.1 | gssEncMode=require                                       | GSS
           """)
   void connectionIsAsSecureAsTheUrlSays(String host, String query, String result) {
     assertThat(connect("postgres", host, query)).contains(result);
@@ -114,22 +98,17 @@ class TlsSocketsTest {
 
   @Test
   void systemStandsForTheTrustStoreOfTheJvmAndChecksTheHostName() throws Exception {
-    var store = KeyStore.getInstance("JKS");
-    store.load(null, null);
-    try (var in = Files.newInputStream(folder.resolve("ca.crt"));
-        var out = Files.newOutputStream(folder.resolve("trusted"))) {
-      var reader = CertificateFactory.getInstance("X.509");
-      store.setCertificateEntry("ca", reader.generateCertificate(in));
-      store.store(out, new char[0]);
-    }
-    var before = Optional.ofNullable(System.setProperty(TRUST_STORE, folder + "/trusted"));
+    var before = SSLContext.getDefault();
+    var context = SSLContext.getInstance("TLS");
+    context.init(
+        null, new TrustManager[] {Authorities.read(folder.resolve("ca.crt")).trust()}, null);
+    SSLContext.setDefault(context);
     try {
       assertThat(connect("postgres", "127.0.0.1", "sslrootcert=system")).isEqualTo("TLSv1.3.");
       assertThat(connect("postgres", "localhost", "sslrootcert=system"))
           .contains("could not be verified");
     } finally {
-      before.ifPresentOrElse(
-          old -> System.setProperty(TRUST_STORE, old), () -> System.clearProperty(TRUST_STORE));
+      SSLContext.setDefault(before);
     }
   }
 
