@@ -782,7 +782,8 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.5.1</version>
+          <!-- Jars of later ones depend on the umask. -->
+          <version>3.3.0</version>
           <configuration>
             <archive>
               <manifest>

@@ -3,6 +3,7 @@ package dev.inorder.spring;
 import dev.inorder.client.ReceivedEvent;
 import dev.inorder.client.Worker;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
 import java.util.List;
@@ -39,9 +40,12 @@ interface Metrics {
 
     @Override
     public Worker.Listener listener(String subscription) {
-      var tags = Tags.of("subscription", subscription);
-      var handled = registry.counter("inorder.handler.events", tags.and("result", "handled"));
-      var failed = registry.counter("inorder.handler.events", tags.and("result", "failed"));
+      // The Micrometer of Spring Boot 3.5 lacks the overloads for Tags.
+      Iterable<Tag> tags = Tags.of("subscription", subscription);
+      Iterable<Tag> ofHandled = Tags.concat(tags, "result", "handled");
+      Iterable<Tag> ofFailed = Tags.concat(tags, "result", "failed");
+      var handled = registry.counter("inorder.handler.events", ofHandled);
+      var failed = registry.counter("inorder.handler.events", ofFailed);
       var retries = registry.counter("inorder.handler.retries", tags);
       var batches = registry.timer("inorder.handler.batches", tags);
       return new Worker.Listener() {
