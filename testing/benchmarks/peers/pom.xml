@@ -25,8 +25,6 @@
     <spring-boot.version>4.0.6</spring-boot.version>
     <kotlin.version>2.3.21</kotlin.version>
     <logback.version>1.5.32</logback.version>
-    <!-- The one that Debezium was built with. -->
-    <kafka.version>4.3.1</kafka.version>
   </properties>
 
   <dependencyManagement>
