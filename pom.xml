@@ -887,6 +887,8 @@
                   <onlyModified>true</onlyModified>
                   <excludes>
                     <exclude>dev.inorder.*.internal</exclude>
+                    <!-- It served only consumers that knew no timeouts. -->
+                    <exclude>dev.inorder.types.FlowType#withoutTimeouts()</exclude>
                     <!-- These records have gained a component. -->
                     <exclude>dev.inorder.client.Webhook#Webhook(java.lang.String,dev.inorder.client.ReceivedEvent,java.lang.String,long)</exclude>
                     <exclude>dev.inorder.event.Json$Members#Json$Members(java.util.Map,java.util.Set,int)</exclude>

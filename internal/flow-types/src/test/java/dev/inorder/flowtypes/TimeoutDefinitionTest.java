@@ -83,7 +83,6 @@ class TimeoutDefinitionTest {
         .endsWith("was updated; the timeout of state placed changed from off to expired after 15m");
     assertThat(change(ORDER, ORDER.replace("15m", "1h")).detail())
         .endsWith("changed from expired after 15m to expired after 1h");
-    assertThat(parse(ORDER).withoutTimeouts().json()).isEqualTo(parse(UNTIMED).json());
   }
 
   @ParameterizedTest

@@ -10,6 +10,7 @@ import dev.inorder.kit.http.Tokens;
 import dev.inorder.kit.proxy.ForwardProxy;
 import dev.inorder.kit.proxy.Proxies;
 import dev.inorder.kit.service.Settings;
+import dev.inorder.kit.service.Version;
 import dev.inorder.launcher.client.Client.Reply;
 import dev.inorder.launcher.terminal.CommandFailed;
 import dev.inorder.launcher.terminal.ExactJson;
@@ -180,10 +181,7 @@ public final class Server {
     }
     var health = send("GET", new Query("/health/live"), Optional.empty()).body();
     if (health.path("status").asText().equals("live") && !health.has("version")) {
-      throw refused(
-          ("the %s at %s is older than release 0.5; stop all services and replicas, and upgrade them"
-                  + " together (see docs/deploy/compatibility.md)")
-              .formatted(service.word(), url()));
+      throw refused(Version.tooOld("the %s at %s".formatted(service.word(), url())));
     }
     isVersionChecked = true;
   }

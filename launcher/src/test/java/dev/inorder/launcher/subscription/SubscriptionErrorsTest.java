@@ -88,9 +88,7 @@ class SubscriptionErrorsTest {
     responses.put("GET /health/live", "{\"status\":\"live\"}");
 
     assertThat(run(command)).isEqualTo(1);
-    assertThat(output.toString())
-        .contains("is older than release 0.5", "upgrade them together")
-        .hasLineCount(1);
+    assertThat(output.toString()).contains("is too old", "upgrade them").hasLineCount(1);
     assertThat(requests).containsOnly("GET /health/live");
   }
 

@@ -210,16 +210,6 @@ public final class FlowType {
     return timeouts.containsKey(state) || isOff.test(state);
   }
 
-  /** The same type as a version that does not know timeouts can read it. */
-  public FlowType withoutTimeouts() {
-    var tree = JsonTrees.read(json);
-    timeouts
-        .keySet()
-        .forEach(state ->
-            tree.withObjectProperty("states").withObjectProperty(state).remove(TimeoutReader.KEY));
-    return ofStored(JsonTrees.write(tree));
-  }
-
   /** Whether the projection's data is the merge of the applied payloads. */
   public boolean merges() {
     return merges;

@@ -305,6 +305,8 @@ class TypedOutboxTest {
         FlowType.parse(
             "{type: job, initial: a, states: {a: {on: {ran: a}, after: {1h: ran}}}}"
                 .getBytes(UTF_8));
+    var untimed =
+        FlowType.parse("{type: job, initial: a, states: {a: {on: {ran: a}}}}".getBytes(UTF_8));
     var producer =
         new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.REFUSE, CLOCK, ignored -> {});
     var consumer = new SqlFlowTypes(database, SqlFlowTypes.LateSchemas.OMIT, CLOCK, ignored -> {});
@@ -312,8 +314,8 @@ class TypedOutboxTest {
     database.write(
         tx -> tx.change("INSERT INTO flow_type_event (kind, type) VALUES ('job.ran', 'job')"));
 
-    assertThat(producer.register(timed.withoutTimeouts()).isWritten()).isFalse();
-    assertThat(consumer.register(timed.withoutTimeouts()).isWritten()).isTrue();
+    assertThat(producer.register(untimed).isWritten()).isFalse();
+    assertThat(consumer.register(untimed).isWritten()).isTrue();
     assertThat(consumer.find("job").orElseThrow().timeouts()).isEmpty();
   }
 

@@ -1,7 +1,6 @@
 -- For applications: see docs/develop/subscriptions.md. The columns of take are fixed, so subscription_take lists the replayed
 -- events of its batch in a setting. Each has a line with its seq, a space and its flow, then a tab, and then 1 or 0 for
--- is_history, directly followed by replayed_at in milliseconds. The libraries read that setting themselves, so that they
--- also run on release 0.4, which lacks this function.
+-- is_history, directly followed by replayed_at in milliseconds.
 CREATE OR REPLACE FUNCTION replay_of(flow_id text, seq bigint, OUT replayed_at timestamptz, OUT is_history boolean)
 LANGUAGE plpgsql SET search_path FROM CURRENT AS $$
 DECLARE
