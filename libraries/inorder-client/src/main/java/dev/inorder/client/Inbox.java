@@ -11,12 +11,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The SQL that a worker runs for one subscription. */
 final class Inbox {
+  /** Outside a replay, calling {@code replay_of} for each event would only slow the batch. */
+  private static final String REPLAY =
+      "SELECT * FROM %1$s.replay_of(flow_id, seq) WHERE pg_catalog.current_setting('inorder.replays', true) OPERATOR(pg_catalog.<>) '' OFFSET 0";
+
   private static final String TAKE =
-      BatchGuard.ENABLE
-          + "; SELECT source, flow_id, seq, event_id, kind, schema, payload, committed_at, traceparent, attempt, replayed_at, is_history, "
-          + BatchGuard.MARK
-          + " FROM %1$s.take_with_context(?, ?), %1$s.replay_of(flow_id, seq); "
-          + BatchGuard.DECLARE;
+      "%s; SELECT source, flow_id, seq, event_id, kind, schema, payload, committed_at, traceparent, attempt, replayed_at, is_history, %s FROM %%1$s.take_with_context(?, ?) LEFT JOIN LATERAL (%s) AS replay ON true; %s"
+          .formatted(BatchGuard.ENABLE, BatchGuard.MARK, REPLAY, BatchGuard.DECLARE);
 
   private static final String FAIL = "SELECT %s.fail(?, ?, ?, ?, ?)";
   private static final String TRY_LOCK =

@@ -62,6 +62,28 @@ class WorkerIT extends WorkerFixture {
   }
 
   @Test
+  void onlyAReplayedEventIsHistory() throws SQLException {
+    List<ReceivedEvent> events = new CopyOnWriteArrayList<>();
+    queue("A", "A");
+    start(worker((connection, event) -> events.add(event)));
+    Stack.awaitLag(name, 0);
+
+    Stack.request(
+        Stack.CONSUMER,
+        "POST",
+        "/subscriptions/" + name + "/replay",
+        "{\"actor\":\"anna\",\"reason\":\"test\"}");
+    Stack.eventually(() -> assertThat(events).hasSize(4));
+    Stack.append("log." + name, List.of(name + ":A"));
+
+    Stack.eventually(() -> assertThat(events).hasSize(5));
+    assertThat(events)
+        .map(event -> label(event) + " " + event.isHistory() + " " + (event.replayedAt() != null))
+        .containsExactly(
+            "A1 false false", "A2 false false", "A1 true true", "A2 true true", "A3 false false");
+  }
+
+  @Test
   void tooOldDatabaseIsAnOutageThatNamesTheRemedyAndEndsWithItsUpgrade() throws SQLException {
     List<Integer> attempts = new CopyOnWriteArrayList<>();
     Stack.POSTGRES.query("ALTER FUNCTION inbox.replay_of RENAME TO hidden");
