@@ -28,23 +28,19 @@ final class PlainAppend {
 
   private static final String STEP =
       """
-      SELECT digest, step ->> 'first' AS first, step ->> 'first_after' AS first_after, step ->> 'next' AS next, step ->> 'after' AS after
+      SELECT step ->> 'first' AS first, step ->> 'first_after' AS first_after, step ->> 'next' AS next, step ->> 'after' AS after
       FROM %s.flow_type, coalesce(jsonb_extract_path(rules, 'steps', ?), rules -> 'any_step') AS step
       WHERE type = ? AND digest = ? AND jsonb_exists(step -> 'versions', ?) IS NOT FALSE\
       """;
 
   private final Map<StepKey, Step> steps = new ConcurrentHashMap<>();
 
-  /** The digest is of the definition without its timeouts, which is all that the library knows. */
   private record StepKey(String digest, String kind, int schema) {}
 
   /**
    * A kind's part of {@code flow_type.rules}, which the function {@code append_rules} describes.
-   *
-   * @param digest of the whole definition; the statement checks that it is still the stored one
    */
   private record Step(
-      String digest,
       @Nullable String first,
       @Nullable String firstAfter,
       @Nullable String next,
@@ -73,12 +69,7 @@ final class PlainAppend {
       }
       step.ifPresent(found -> steps.put(key, found));
     }
-    var seq = step.isEmpty() ? OptionalLong.empty() : run(connection, event, sequence, step.get());
-    if (seq.isEmpty()) {
-      // A timeout may have changed.
-      steps.remove(key);
-    }
-    return seq;
+    return step.isEmpty() ? OptionalLong.empty() : run(connection, event, sequence, step.get());
   }
 
   private static OptionalLong run(
@@ -109,7 +100,7 @@ final class PlainAppend {
               case "expected" -> Objects.toString(expected, null);
               case "trace" -> event.traceparent();
               case "head" -> head(event, id);
-              case "digest" -> step.digest;
+              case "digest" -> event.type().digest();
               case "first" -> step.first;
               case "firstAfter" -> step.firstAfter;
               case "next" -> step.next;
@@ -137,7 +128,6 @@ final class PlainAppend {
         return row.next()
             ? Optional.of(
                 new Step(
-                    row.getString("digest"),
                     row.getString("first"),
                     row.getString("first_after"),
                     row.getString("next"),
