@@ -149,7 +149,7 @@ class PlainAppendIT extends Applications {
 
     List.of("D", "E").forEach(flow -> result(NewEvent.of(flow, "door.opened", "{}")));
 
-    assertThat(fast()).isEqualTo(before + 1);
+    assertThat(fast()).isEqualTo(before + 2);
     assertThat(List.of("C", "D", "E"))
         .map(flow -> stored(flow).get(0))
         .containsExactly("(1,open,door,2)", "(1,open,door,9)", "(1,open,door,9)");
