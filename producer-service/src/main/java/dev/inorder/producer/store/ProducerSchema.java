@@ -79,6 +79,7 @@ public final class ProducerSchema {
               "canonical_quotes",
               "canonical_payload",
               "append_rules",
+              "append_untimed",
               "append_check",
               "append_traceparent",
               "append_find",
