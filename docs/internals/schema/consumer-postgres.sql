@@ -261,7 +261,7 @@ CREATE TABLE subscription (
   claims           jsonb,
   -- When any worker last renewed its kinds.
   renewed_at       bigint,
-  -- The replica that last reported with its lease. 
+  -- The replica that last reported with its lease.
   reported_by      text,
   -- The paused_at that it had seen.
   reported_pause   bigint,
@@ -298,7 +298,7 @@ CREATE TABLE subscription_feed (
   named_at          bigint,
   -- The incarnation when this column was added, whose restore is an old one. NULL in a newer row.
   upgraded_in       text,
-  -- How many events it has queued, apart from replays. 
+  -- How many events it has queued, apart from replays.
   queued            bigint NOT NULL DEFAULT 0,
   PRIMARY KEY (subscription)
 );

@@ -231,7 +231,7 @@ CREATE TABLE subscription_feed (
   named_at          INTEGER,
   -- The incarnation when this column was added, whose restore is an old one. NULL in a newer row.
   upgraded_in       TEXT,
-  -- How many events it has queued, apart from replays. 
+  -- How many events it has queued, apart from replays.
   queued            INTEGER NOT NULL DEFAULT 0
 ) STRICT;
 

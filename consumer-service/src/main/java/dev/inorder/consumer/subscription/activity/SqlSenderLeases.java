@@ -32,7 +32,7 @@ public final class SqlSenderLeases implements SenderLeases {
 
   private static final String FIND =
       """
-      SELECT lease_owner IS NULL OR %s AS is_quiet,  reported_pause = paused_at AS has_seen_pause,
+      SELECT lease_owner IS NULL OR %s AS is_quiet, reported_pause = paused_at AS has_seen_pause,
         in_flight, CAST(now_ms - date_part('epoch', lease_until) * 1000 AS bigint) AS ended_ago,
         CAST(now_ms - coalesce(date_part('epoch', lost_lease_until) * 1000, 0) AS bigint) AS lost_ago
       FROM subscription, (SELECT date_part('epoch', clock_timestamp()) * 1000 AS now_ms) AS clock WHERE id = ?\

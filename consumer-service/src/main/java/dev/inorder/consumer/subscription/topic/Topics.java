@@ -224,9 +224,7 @@ public final class Topics implements AutoCloseable {
   public Map<String, Long> lags(Subscription subscription, String group) {
     var definition = subscription.definition();
     var kafka = definition.kafka().orElseThrow();
-    // These include the topics that were written to before topics were remembered, and those that a
-    // restore has
-    // forgotten.
+    // These include the topics that were never remembered, or that a restore has forgotten.
     return brokers()
         .lags(
             group,

@@ -46,7 +46,7 @@ public final class VariableNames {
    *     another database or transport
    */
   public static void checkService(Settings settings, String service) {
-    refuseUnknown(settings.all(), service + "_.*");
+    refuseUnknown(settings.all(), service + "_.*|INORDER_TOKENS.*");
     warnOfNearMisses(settings, Pattern.compile("LOG_.*"));
   }
 

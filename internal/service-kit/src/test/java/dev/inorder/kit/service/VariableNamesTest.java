@@ -45,6 +45,13 @@ class VariableNamesTest {
   }
 
   @Test
+  void tokensWithoutTheirServiceAreRefused() {
+    var settings = settings(Map.of("INORDER_TOKENS", "x"));
+    assertThatThrownBy(() -> VariableNames.checkService(settings, "PRODUCER"))
+        .hasMessageStartingWith("INORDER_TOKENS is not a setting");
+  }
+
+  @Test
   void nearMissOfALogSettingWarns() {
     VariableNames.checkService(settings(Map.of("LOGLEVEL", "x")), "PRODUCER");
     assertThat(warnings)

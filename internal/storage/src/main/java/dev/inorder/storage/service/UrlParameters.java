@@ -108,10 +108,12 @@ record UrlParameters(Setting setting, Map<String, String> values) {
       }
       if (name == null && variable.matches("PGSSL.*|PGREQUIRESSL")) {
         throw setting.fault(
-            "cannot follow the variable %s, which the JDBC driver does not know; unset it"
+            "cannot follow the variable %s, which the JDBC driver does not know; unset it, and state what you need in the URL, such as sslmode=require"
                 .formatted(variable));
       }
-      boolean weakens = isSslTrue && variable.equals("PGSSLMODE") && !value.equals("verify-full");
+      // With a root certificate, ssl=true means verify-full, and otherwise require.
+      var stronger = values.containsKey("sslrootcert") ? "verify-full" : "verify-.*";
+      boolean weakens = isSslTrue && variable.equals("PGSSLMODE") && !value.matches(stronger);
       if (name != null && !values.containsKey(name) && !weakens) {
         add(name, value, "the variable " + variable);
       }

@@ -99,6 +99,7 @@ class DatabaseUrlTest {
           jdbc:postgresql://h/o?schema=s     |                       | !write currentSchema
           postgres://h/o?ssl=true&sslrootcert=pom.xml | PGSSLMODE=require | ?ssl=true&sslrootcert=pom.xml
           postgres://h/o?ssl=true            | PGSSLMODE=verify-full | ?ssl=true&sslmode=verify-full
+          postgres://h/o?ssl=true            | PGSSLMODE=verify-ca   | ?ssl=true&sslmode=verify-ca
           postgres://h/o?sslmode=require     | PGSSLCERT=madeup      | !sslcert that does not exist
           postgres://h/o?sslmode=require     | PGSSLROOTCERT=pom.xml | ?sslmode=verify-ca&sslrootcert=pom.xml
           postgres://h/o                     | PGREQUIRESSL=1        | !cannot follow the variable PGREQUIRESSL
