@@ -330,12 +330,14 @@ class TypedOutboxTest {
     deliver(events(new FlowId("B"), 2, "{}"), 0);
     assertThat(archive(1)).isPositive();
     var refused =
-        types.register(FlowType.parse(open.formatted("n: {type: string}").getBytes(UTF_8)));
+        types.register(
+            FlowType.parse(open.formatted("\"n\":{\"type\":\"string\"}").getBytes(UTF_8)));
     assertThat(refused.isRefused()).isTrue();
     assertThat(refused.detail()).contains(FLOW.value(), "/payload/n");
     assertThat(
             types
-                .register(FlowType.parse(open.formatted("n: {type: number}").getBytes(UTF_8)))
+                .register(
+                    FlowType.parse(open.formatted("\"n\":{\"type\":\"number\"}").getBytes(UTF_8)))
                 .isWritten())
         .isTrue();
   }
@@ -356,7 +358,8 @@ class TypedOutboxTest {
     flows.advance(later.stream().map(TypedOutboxTest::append).toList(), later.size());
 
     var refused =
-        types.register(FlowType.parse(open.formatted("n: {type: string}").getBytes(UTF_8)));
+        types.register(
+            FlowType.parse(open.formatted("\"n\":{\"type\":\"string\"}").getBytes(UTF_8)));
 
     assertThat(refused.isRefused()).isTrue();
     assertThat(refused.detail()).contains(FLOW.value(), "/payload/n");
