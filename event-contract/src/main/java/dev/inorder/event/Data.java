@@ -34,7 +34,7 @@ public final class Data {
   /** Why {@link #of(String)} refuses a text; empty if it does not. */
   public static Optional<Fault> fault(String json) {
     try {
-      var unused = DataReader.read(json);
+      var _ = DataReader.read(json);
       return Optional.empty();
     } catch (DataReader.Invalid e) {
       return Optional.of(e.fault);

@@ -35,7 +35,7 @@ public record History(String text) {
 
   /** The digest, where there is one. */
   public Optional<String> digest() {
-    return Optional.of(text).filter(unused -> isKnown());
+    return Optional.of(text).filter(_ -> isKnown());
   }
 
   /** Whether both are known, and differ. */

@@ -190,7 +190,7 @@ public final class ProducerService implements AutoCloseable {
           () ->
               Route.join(
                   flowRoutes(flows, sharedClock, kit),
-                  deliveryRoutes(sharedClock, kit),
+                  deliveryRoutes(sharedClock),
                   feedRoutes,
                   deletion.routes(flows, notifier),
                   monitoring);
@@ -221,7 +221,7 @@ public final class ProducerService implements AutoCloseable {
   }
 
   /** For relays, and for operators who intervene in delivery. */
-  private List<Route> deliveryRoutes(InstantSource sharedClock, KitTelemetry kit) {
+  private List<Route> deliveryRoutes(InstantSource sharedClock) {
     var source = new SourceId(database.identity());
     var pairing = new PairingRoutes(new PairingStore(database, sharedClock), source);
     var ledger = new ProgressStore(database);

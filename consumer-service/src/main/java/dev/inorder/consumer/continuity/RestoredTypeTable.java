@@ -9,8 +9,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The table {@code restored_type} records each restore, with the flow types and the last effect
@@ -21,7 +19,6 @@ import org.slf4j.LoggerFactory;
  * the restore's incarnation when a migration added this table.
  */
 public final class RestoredTypeTable {
-  private static final Logger LOG = LoggerFactory.getLogger(RestoredTypeTable.class);
 
   /** A subscription that is created this close to a restore may be one that the backup lacked. */
   private static final Duration SUSPICION = Duration.ofDays(7);

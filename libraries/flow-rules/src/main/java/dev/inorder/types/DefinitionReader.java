@@ -216,7 +216,7 @@ final class DefinitionReader {
       }
       for (var schema : event.members()) {
         schemas
-            .computeIfAbsent(kind(event), unused -> new TreeMap<>())
+            .computeIfAbsent(kind(event), _ -> new TreeMap<>())
             .put(version(schema), SchemaCompiler.compile(schema, budget));
         rules.put(schemaRule(kind(event), version(schema)), JsonTrees.write(schema.node()));
       }

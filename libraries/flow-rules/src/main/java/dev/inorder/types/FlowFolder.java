@@ -159,7 +159,7 @@ public final class FlowFolder {
 
   Element schemaFile(Path file) {
     return schemaFiles.computeIfAbsent(
-        absolute(file), unused -> document(file, YamlReader.Rules.SCHEMA_FILE));
+        absolute(file), _ -> document(file, YamlReader.Rules.SCHEMA_FILE));
   }
 
   private InputStream open(Path file) throws IOException {

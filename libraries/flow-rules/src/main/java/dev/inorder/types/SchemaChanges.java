@@ -63,8 +63,7 @@ final class SchemaChanges {
               follow(next.before, before), follow(next.after, after), next.isCondition, next.place);
       boolean isNew =
           (pair.isCondition ? comparedAsConditions : compared)
-              .computeIfAbsent(
-                  pair.before, unused -> Collections.newSetFromMap(new IdentityHashMap<>()))
+              .computeIfAbsent(pair.before, _ -> Collections.newSetFromMap(new IdentityHashMap<>()))
               .add(pair.after);
       var changed = isNew ? changedKeyword(pair) : Optional.<String>empty();
       if (changed.isPresent()) {

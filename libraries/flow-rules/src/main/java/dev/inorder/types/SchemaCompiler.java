@@ -80,11 +80,11 @@ final class SchemaCompiler {
   /** The library would log a refused pattern as an error of its own, without its place. */
   private void compilePatterns(JsonNode schema) {
     if (schema.has("pattern")) {
-      var unused = reportAt(schema, "pattern", () -> pattern(schema.get("pattern").asText()));
+      var _ = reportAt(schema, "pattern", () -> pattern(schema.get("pattern").asText()));
     }
     var named = schema.path("patternProperties");
     for (var member : named.properties()) {
-      var unused = reportAt(named, member.getKey(), () -> pattern(member.getKey()));
+      var _ = reportAt(named, member.getKey(), () -> pattern(member.getKey()));
     }
   }
 
@@ -108,7 +108,7 @@ final class SchemaCompiler {
     // References resolve lazily. Trying each finds dangling ones and cycles, and may add more.
     for (int i = 0; i < referring.size(); i++) {
       var probe = new PayloadSchema(referring.get(i));
-      var unused =
+      var _ =
           reportAt(
               probe.schema().getSchemaNode(),
               "$ref",

@@ -222,7 +222,7 @@ final class SchemaIndex {
       return Stream.of(values())
           .filter(draft -> draft.title.equals(title))
           .findFirst()
-          .or(() -> Optional.of(DRAFT_2020).filter(unused -> LATEST.matcher(text).matches()))
+          .or(() -> Optional.of(DRAFT_2020).filter(_ -> LATEST.matcher(text).matches()))
           .orElseThrow(() ->
               SchemaKeywords.invalid(
                   declared,

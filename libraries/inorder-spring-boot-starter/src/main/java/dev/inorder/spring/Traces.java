@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.core.NamedThreadLocal;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -17,8 +16,7 @@ final class Traces {
       ClassUtils.isPresent("io.micrometer.tracing.Tracer", Traces.class.getClassLoader());
 
   /** Lets a service without a tracer pass on the trace of the event that it handles. */
-  private static final ThreadLocal<@Nullable String> HANDLED =
-      new NamedThreadLocal<>("Inorder's traceparent");
+  private static final ThreadLocal<@Nullable String> HANDLED = new ThreadLocal<>();
 
   private final SingletonSupplier<ObservationRegistry> registry;
   private final SingletonSupplier<Optional<Supplier<Optional<String>>>> tracer;

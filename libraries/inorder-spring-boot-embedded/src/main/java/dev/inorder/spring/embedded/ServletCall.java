@@ -74,7 +74,7 @@ final class ServletCall extends OutputStream implements NodeCall, WriteListener,
   }
 
   void onEnd(Runnable action) {
-    var unused = ended.thenRun(action);
+    var _ = ended.thenRun(action);
   }
 
   @Override
@@ -134,7 +134,7 @@ final class ServletCall extends OutputStream implements NodeCall, WriteListener,
 
   /** Ends the call early, with the status 503 unless the node has responded. */
   void cancel() {
-    var unused = filtersReturned.thenRun(this::complete);
+    var _ = filtersReturned.thenRun(this::complete);
   }
 
   private void whenWritable(Write write) throws IOException {
