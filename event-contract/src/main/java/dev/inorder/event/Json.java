@@ -40,8 +40,8 @@ public sealed interface Json {
    * @param members the first {@value StrictJson#KEPT_MEMBERS} members, each name once
    * @param repeated the names that came more than once
    * @param size how many members there were
-   * @param payloads the text of the members {@code payload} and {@code data}, if they are objects,
-   *     because a typed payload does not fit a bounded tree
+   * @param payloads the text of the members "payload" and "data", if they are objects, because a
+   *     typed payload does not fit a bounded tree
    */
   record Members(
       Map<String, Json> members, Set<String> repeated, int size, Map<String, CharSequence> payloads)
