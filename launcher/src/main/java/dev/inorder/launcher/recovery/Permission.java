@@ -28,7 +28,7 @@ record Permission(Scope scope, Set<String> types) {
 
   /** What the reader's tokens permit now. */
   static Permission of(String reader, ReaderList feed, Servers servers) {
-    if (!feed.response().path("requires_token").asBoolean()) {
+    if (!feed.response().path("requires_token").asBoolean(true)) {
       return EVERYTHING;
     }
     // A node's own consumer reads without a token.

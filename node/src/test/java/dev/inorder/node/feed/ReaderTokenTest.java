@@ -142,7 +142,7 @@ class ReaderTokenTest extends Network {
   }
 
   @Test
-  void producerThatDoesNotListItsTokensLimitsAReaderToItsRecordedTypes() throws Exception {
+  void responseWithoutTheTokensPermitsAReaderNothing() throws Exception {
     var orders = guarded(Engine.SQLITE, "shop:order");
     var shop = readerOf(orders, "shop");
     var restore = backUp(orders);
@@ -152,15 +152,16 @@ class ReaderTokenTest extends Network {
     restore.call();
     awaitAhead(orders, "shop");
 
-    var older = withoutTokenList(orders);
+    var proxy = withoutTokenList(orders);
     try {
-      var url = "http://127.0.0.1:" + older.getAddress().getPort();
+      var url = "http://127.0.0.1:" + proxy.getAddress().getPort();
       assertThat(CommandRun.of("resume --timeout=0 --only-permitted --producer=" + url).exit(0))
-          .contains("too old", "R-closed", "1 events from reader shop");
+          .contains("R-closed");
     } finally {
-      older.stop(0);
+      proxy.stop(0);
     }
     assertThat(seq(orders, "R")).isZero();
+    assertThat(seq(orders, "A")).isZero();
   }
 
   @ParameterizedTest
