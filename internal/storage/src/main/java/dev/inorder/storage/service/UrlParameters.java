@@ -101,6 +101,11 @@ record UrlParameters(Setting setting, Map<String, String> values) {
   /** Takes the defaults of a {@code postgres://} URL from libpq's variables. */
   void addVariables(Map<String, String> environment) {
     boolean isSslTrue = new UrlTls(setting, values).isSslTrue();
+    // With a root certificate, ssl=true means verify-full, and otherwise require.
+    boolean hasRoot =
+        values.containsKey("sslrootcert")
+            || !environment.getOrDefault("PGSSLROOTCERT", "").isEmpty();
+    var stronger = hasRoot ? "verify-full" : "verify-.*";
     environment.forEach((variable, value) -> {
       var name = VARIABLES.get(variable);
       if (value.isEmpty()) {
@@ -111,8 +116,6 @@ record UrlParameters(Setting setting, Map<String, String> values) {
             "cannot follow the variable %s, which the JDBC driver does not know; unset it, and state what you need in the URL, such as sslmode=require"
                 .formatted(variable));
       }
-      // With a root certificate, ssl=true means verify-full, and otherwise require.
-      var stronger = values.containsKey("sslrootcert") ? "verify-full" : "verify-.*";
       boolean weakens = isSslTrue && variable.equals("PGSSLMODE") && !value.matches(stronger);
       if (name != null && !values.containsKey(name) && !weakens) {
         add(name, value, "the variable " + variable);

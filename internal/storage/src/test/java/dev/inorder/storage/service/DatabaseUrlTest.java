@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -130,6 +132,17 @@ class DatabaseUrlTest {
       String url, @Nullable String variable, String result) {
     var parts = (variable == null ? "NONE=" : variable).split("=", 2);
     assertResult(url, Map.of(parts[0], parts[1]), result);
+  }
+
+  @Test
+  void orderOfTheVariablesDoesNotWeakenTheMode() {
+    var variables = new LinkedHashMap<String, String>();
+    variables.put("PGSSLMODE", "verify-ca");
+    variables.put("PGSSLROOTCERT", "pom.xml");
+    for (var environment : List.of(variables, variables.reversed())) {
+      assertThat(read("postgres://h/o?ssl=true", environment))
+          .endsWith("?ssl=true&sslrootcert=pom.xml");
+    }
   }
 
   @Test
