@@ -308,6 +308,10 @@ public final class ConsumerService implements AutoCloseable {
         .collect(toSet());
   }
 
+  int waitingPolls() {
+    return pipelines.all().mapToInt(each -> each.feed.waiting()).sum();
+  }
+
   public int port() {
     return server.port();
   }

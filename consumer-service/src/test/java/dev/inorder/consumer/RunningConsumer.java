@@ -121,6 +121,11 @@ public final class RunningConsumer implements AutoCloseable {
     return service.port();
   }
 
+  /** Counts the requests that wait in {@code /progress}. */
+  public int waitingPolls() {
+    return service.waitingPolls();
+  }
+
   public Reply get(String path) {
     return Reply.of(send(request(path).GET().build()));
   }

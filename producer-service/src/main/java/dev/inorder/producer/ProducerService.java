@@ -305,6 +305,10 @@ public final class ProducerService implements AutoCloseable {
     return database;
   }
 
+  int watchedFlows() {
+    return watches.flows();
+  }
+
   public int port() {
     return server.port();
   }

@@ -105,6 +105,11 @@ public final class RunningProducer implements AutoCloseable {
     return port;
   }
 
+  /** Counts the flows that requests wait for. */
+  public int watchedFlows() {
+    return service.watchedFlows();
+  }
+
   public void restart() {
     restart(() -> {});
   }

@@ -43,6 +43,11 @@ public final class ChangeFeed implements AutoCloseable {
     }
   }
 
+  /** Counts the reads that wait for a change. */
+  public int waiting() {
+    return changed.waiting();
+  }
+
   private static Duration left(long end) {
     return Duration.ofNanos(end - System.nanoTime());
   }

@@ -6,13 +6,10 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.inorder.consumer.Reply;
 import dev.inorder.consumer.RunningConsumer;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.fixtures.PostgresServer;
-import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -24,10 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** The first database gets its source while another source uses it. */
-@Isolated("looks for its own long poll among all threads")
 abstract class UnnamedSourceContract {
   static final String X = "1ba75bdb-67d0-40af-965d-4caadd4c52d1";
   static final String Y = "2ba75bdb-67d0-40af-965d-4caadd4c52d1";
@@ -117,18 +112,10 @@ abstract class UnnamedSourceContract {
     return running.getLast();
   }
 
-  /** Returns once the request waits in the feed. Virtual threads show up only in a full dump. */
+  /** Returns once the request waits in the feed. */
   private CompletableFuture<Reply> longPoll(String query) {
     var poll = consumer.getting("/progress?wait_ms=30000&source=" + query);
-    await()
-        .atMost(Duration.ofSeconds(20))
-        .until(() -> {
-          var dump = folder.resolve("threads.txt");
-          Files.deleteIfExists(dump);
-          ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-              .dumpThreads(dump.toString(), HotSpotDiagnosticMXBean.ThreadDumpFormat.TEXT_PLAIN);
-          return Files.readString(dump).contains("ChangeFeed.read");
-        });
+    await().atMost(Duration.ofSeconds(20)).until(() -> consumer.waitingPolls() == 1);
     return poll;
   }
 

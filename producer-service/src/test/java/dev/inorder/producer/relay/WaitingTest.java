@@ -3,14 +3,10 @@ package dev.inorder.producer.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.inorder.fixtures.Engine;
 import dev.inorder.producer.RunningProducer;
 import dev.inorder.producer.RunningProducer.Answer;
-import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -139,10 +135,10 @@ class WaitingTest {
   }
 
   @Test
-  void whoeverWaitsIsLetGoByAStop(@TempDir Path dumps) {
+  void whoeverWaitsIsLetGoByAStop() {
     producer.commit("A", 1);
     var waiting = getting("/flows/A?wait=applied:1&timeout_ms=30000");
-    await().until(() -> isAFlowAwaited(dumps.resolve("threads.txt")));
+    await().until(() -> producer.watchedFlows() == 1);
     var stop = producer.stop();
     assertThat(waiting.join().status()).isEqualTo(202);
     stop.join();
@@ -167,14 +163,6 @@ class WaitingTest {
         .post("/flows/A/advance?wait=applied:1", RunningProducer.step("A", 1))
         .isInvalidAt("/wait");
     assertThat(producer.rows()).isEmpty();
-  }
-
-  /** Virtual threads show up only in a full dump. */
-  private static boolean isAFlowAwaited(Path dump) throws IOException {
-    Files.deleteIfExists(dump);
-    ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-        .dumpThreads(dump.toString(), HotSpotDiagnosticMXBean.ThreadDumpFormat.TEXT_PLAIN);
-    return Files.readString(dump).contains("FlowRoutes.await");
   }
 
   private CompletableFuture<Answer> advancing(String query) {

@@ -29,6 +29,16 @@ public final class Signal {
     }
   }
 
+  /** Counts the threads that wait now. */
+  public int waiting() {
+    lock.lock();
+    try {
+      return lock.getWaitQueueLength(raised);
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** Waits for a happening after {@code seen}, at most so long. */
   public void awaitAfter(long seen, Duration longest) throws InterruptedException {
     lock.lock();
