@@ -38,7 +38,7 @@ def name(consumer):
     """Names the test's flow, table and subscription."""
     name = f"t{uuid.uuid4().hex}"
     yield name
-    consumer.delete(f"/subscriptions/{name}")
+    consumer.request("DELETE", f"/subscriptions/{name}", json={"force": True})
 
 
 @pytest.fixture

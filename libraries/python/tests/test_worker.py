@@ -127,7 +127,8 @@ def test_handler_can_tell_a_replayed_event_from_a_new_one(worker, append, consum
 
     with worker:
         eventually(lambda: len(seen) == 1)
-        consumer.post(f"/subscriptions/{name}/replay", json={"actor": "test", "reason": "test"}).raise_for_status()
+        replay = {"actor": "test", "reason": "test", "force": True}
+        consumer.post(f"/subscriptions/{name}/replay", json=replay).raise_for_status()
         eventually(lambda: len(seen) == 2)
         append("a", {})
         eventually(lambda: len(seen) == 3)

@@ -22,7 +22,7 @@ export async function consumer(method, path, body) {
 /** Names the test's flow, table and subscription. */
 export function newName(test) {
   const name = `t${randomBytes(12).toString('hex')}`;
-  test.after(() => consumer('DELETE', `/subscriptions/${name}`));
+  test.after(() => consumer('DELETE', `/subscriptions/${name}`, { force: true }));
   return name;
 }
 

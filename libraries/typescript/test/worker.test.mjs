@@ -90,7 +90,7 @@ test('a handler can tell a replayed event from a new one', async t => {
   const running = runUntil(() => seen.length === 3);
   await eventually(async () => seen.length === 1 && JSON.parse(await consumer('GET', `/subscriptions/${name}`)).lag === 0);
 
-  await consumer('POST', `/subscriptions/${name}/replay`, { actor: 'test', reason: 'test' });
+  await consumer('POST', `/subscriptions/${name}/replay`, { actor: 'test', reason: 'test', force: true });
   await add('a', {});
   await running;
 

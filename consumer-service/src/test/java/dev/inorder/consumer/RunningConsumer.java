@@ -161,6 +161,16 @@ public final class RunningConsumer implements AutoCloseable {
     return Reply.of(send(request(path).DELETE().build()));
   }
 
+  /** Deletes a subscription with whatever waits in it. */
+  public Reply deleteAnyway(String path) {
+    return Reply.of(send("DELETE", path, "{\"force\":true}"));
+  }
+
+  /** Unlike a {@link Reply}, the response has a problem's detail. */
+  public HttpResponse<String> send(String method, String path, String body) {
+    return send(json(path).method(method, ofString(body)).build());
+  }
+
   /** Brings an event, whatever becomes of it. */
   public Reply receive(Event event) {
     return post("/inbox", event.body());

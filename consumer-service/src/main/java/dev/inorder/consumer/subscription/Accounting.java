@@ -22,26 +22,27 @@ record Accounting(
   /** The response has to reach the command line and the console before their timeouts. */
   private static final Duration LONGEST_COUNT = Duration.ofSeconds(4);
 
-  /** Returns what the replay covers, or nothing if another one is still queueing. */
-  Optional<Replay.Plan> replay(Replay replay, Intervention request) {
+  /** What a replay covers in each source, or nothing if another one is still queueing. */
+  Optional<List<Replay.Plan>> plan(Replay replay) {
     if (sources.stream().anyMatch(AccountingStore::isReplaying)) {
       return Optional.empty();
     }
     long deadline = System.nanoTime() + LONGEST_COUNT.toNanos();
-    var plans = sources.stream().map(source -> source.plan(replay, deadline)).toList();
-    var total = plans.stream().reduce(Replay.Plan.NOTHING, Replay.Plan::plus);
-    if (!request.isDryRun() && !total.isEmpty()) {
-      var events =
-          (total.isComplete() ? "" : "at least ") + total.events() + " " + replay.describe();
-      audit("replay", events, request);
-      for (int i = 0; i < sources.size(); i++) {
-        if (!plans.get(i).isEmpty()
-            && !subscriptions.announce(sources.get(i).start(replay, plans.get(i)))) {
-          return Optional.empty();
-        }
+    return Optional.of(sources.stream().map(source -> source.plan(replay, deadline)).toList());
+  }
+
+  /** Returns false if another replay has started since the plans were made. */
+  boolean start(Replay replay, List<Replay.Plan> plans, Intervention request) {
+    var total = Replay.Plan.sum(plans);
+    var events = (total.isComplete() ? "" : "at least ") + total.events() + " " + replay.describe();
+    audit("replay", events, request);
+    for (int i = 0; i < sources.size(); i++) {
+      if (!plans.get(i).isEmpty()
+          && !subscriptions.announce(sources.get(i).start(replay, plans.get(i)))) {
+        return false;
       }
     }
-    return Optional.of(total);
+    return true;
   }
 
   /** Ends the queueing in every source, and then takes back as many events as time allows. */

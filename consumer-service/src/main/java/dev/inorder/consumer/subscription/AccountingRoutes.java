@@ -64,27 +64,63 @@ public record AccountingRoutes(Subscriptions subscriptions) {
                 "last_seq",
                 "since",
                 "until",
-                "resend"));
+                "resend",
+                "force"));
     Optional<FlowId> flow = fields.has("flow_id") ? fields.flowId("flow_id") : Optional.empty();
     List<String> kinds = fields.has("kinds") ? DefinitionReader.kinds(fields) : List.of();
     var only = only(fields);
     var seqs = seqs(fields);
     var times = times(fields);
     boolean isResend = JsonRequests.isSet(fields, "resend");
+    boolean isForced = JsonRequests.isSet(fields, "force");
     var intervention = HttpInterventions.read(fields);
     var accounting = accounting(request);
     var subscription = accounting.subscription();
     var replay = new Replay(flow, ownKinds(subscription, kinds), only, seqs, times, isResend);
-    var warnings = warnings(accounting, replay);
-    var started = accounting.replay(replay, intervention);
-    if (started.isEmpty()) {
-      return SubscriptionRoutes.conflict(
-          "replay_running",
-          "A replay is running",
-          "another replay is still queueing events for subscription %s; retry when the subscription no longer shows to_replay"
-              .formatted(subscription.name()));
+    var plans = accounting.plan(replay);
+    if (plans.isEmpty()) {
+      return running(subscription);
     }
-    var plan = started.get();
+    var plan = Replay.Plan.sum(plans.get());
+    var warnings = warnings(accounting, replay);
+    if (!intervention.isDryRun() && !plan.isEmpty()) {
+      // Nothing is repeated until the pause of a rebuild ends, which needs its own confirmation.
+      boolean mayRepeat = isForced || subscription.isRebuilding();
+      if (!mayRepeat && only == Replay.Only.ANY && (plan.repeated() > 0 || !plan.isComplete())) {
+        return repeats(subscription, plan);
+      }
+      if (!accounting.start(
+          mayRepeat ? replay : replay.withoutRepeats(), plans.get(), intervention)) {
+        return running(subscription);
+      }
+    }
+    return planned(subscription, plan, warnings, intervention);
+  }
+
+  private static Response running(Subscription subscription) {
+    return SubscriptionRoutes.conflict(
+        "replay_running",
+        "A replay is running",
+        "another replay is still queueing events for subscription %s; retry when the subscription no longer shows to_replay"
+            .formatted(subscription.name()));
+  }
+
+  private static Response repeats(Subscription subscription, Replay.Plan plan) {
+    return HttpInterventions.unconfirmed(
+        "the replay would repeat events that subscription %s has handled: up to %d%s. A replay of only the missed or skipped ones repeats none"
+            .formatted(
+                subscription.name(),
+                plan.repeated(),
+                plan.isComplete()
+                    ? ""
+                    : " of the first " + plan.events() + ", where counting stopped"));
+  }
+
+  private static Response planned(
+      Subscription subscription,
+      Replay.Plan plan,
+      List<String> warnings,
+      Intervention intervention) {
     var body =
         result(plan.isEmpty() ? "unchanged" : "replaying", subscription, intervention)
             .put("events", plan.events())

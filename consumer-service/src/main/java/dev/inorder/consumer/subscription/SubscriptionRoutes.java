@@ -1,5 +1,7 @@
 package dev.inorder.consumer.subscription;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.consumer.api.ConsumerJson;
 import dev.inorder.consumer.source.SourceRoutes;
@@ -10,6 +12,7 @@ import dev.inorder.consumer.subscription.definition.InvalidSubscription;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.queue.QueueStore;
+import dev.inorder.event.Fields;
 import dev.inorder.event.Limits;
 import dev.inorder.event.Signature;
 import dev.inorder.event.SourceId;
@@ -153,7 +156,21 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
   }
 
   private Response delete(Request request) {
+    var fields =
+        Fields.of(
+            JsonRequests.parse(
+                request.optionalJson(Limits.BODY_BYTES).orElse("{}".getBytes(UTF_8))),
+            Set.of("force"));
+    boolean isForced = JsonRequests.isSet(fields, "force");
+    JsonRequests.requireNone(fields.faults());
     var subscription = named(subscriptions, request);
+    var loss =
+        isForced
+            ? Optional.<String>empty()
+            : new Consequences(subscriptions).ofDeleting(subscription);
+    if (loss.isPresent()) {
+      return HttpInterventions.unconfirmed(loss.get());
+    }
     subscriptions.delete(subscription);
     return Response.json(200, result("deleted", subscription.name()));
   }
@@ -170,10 +187,14 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
     boolean isForced = JsonRequests.isSet(fields, "force");
     JsonRequests.requireNone(fields.faults());
     var subscription = named(subscriptions, request);
-    var pause = subscription.pause();
-    if (!isForced
-        && pause.isPresent()
-        && pause.get().reason().startsWith(Subscription.REBUILDING)) {
+    var repeats =
+        isForced
+            ? Optional.<String>empty()
+            : new Consequences(subscriptions).ofResuming(subscription);
+    if (repeats.isPresent()) {
+      return HttpInterventions.unconfirmed(repeats.get());
+    }
+    if (!isForced && subscription.isRebuilding()) {
       return conflict(
           "rebuild_unfinished",
           "A rebuild is unfinished",

@@ -51,7 +51,7 @@ class HandoverTest extends SubscriptionFixture {
     assertThat(receiver.steps()).containsExactlyInAnyOrder("A1", "A2", "A3", "B1", "B2");
     assertThat(status("new").at("/from/subscription").asText()).isEqualTo("old");
     assertThat(status("old").path("reason").asText()).contains("moved to subscription new");
-    consumer.post("/subscriptions/old/resume", BY);
+    act("old/resume", ",'force':true");
     awaitHandled("old");
     assertThat(receiver.steps()).hasSize(6).endsWith("A3");
   }
@@ -69,7 +69,7 @@ class HandoverTest extends SubscriptionFixture {
     declare(renamed + old);
     apply(logged("A", 3), event("O", 2, "order.paid", "{}"));
     awaitHandled("new");
-    consumer.delete("/subscriptions/old");
+    consumer.deleteAnyway("/subscriptions/old");
     declare(renamed);
     declare(renamed + old);
 
@@ -91,14 +91,14 @@ class HandoverTest extends SubscriptionFixture {
     apply(logged("A", 1));
     awaitHandled("a");
     declare("b: {from: {subscription: a}, HOOK}");
-    consumer.delete("/subscriptions/a");
+    consumer.deleteAnyway("/subscriptions/a");
     declare("c: {from: {subscription: b}, HOOK}");
-    consumer.delete("/subscriptions/b");
+    consumer.deleteAnyway("/subscriptions/b");
 
     declare(first);
 
     assertThat(status("a").path("state").asText()).isEqualTo("paused");
-    consumer.delete("/subscriptions/a");
+    consumer.deleteAnyway("/subscriptions/a");
     declare("a: {from: {subscription: c}, HOOK}");
     declare(first);
     apply(logged("A", 2));

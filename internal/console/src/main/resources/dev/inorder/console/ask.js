@@ -17,7 +17,7 @@ export async function ask(name, act) {
   byId('ask-dry-run').hidden = !act.hasDryRun;
   preview.replaceChildren();
   actor.value = localStorage.getItem('actor') ?? '';
-  reason.value = '';
+  reason.value = act.body?.reason ?? '';
   showCommand();
   dialog.returnValue = '';
   dialog.showModal();

@@ -48,7 +48,7 @@ export async function run(id, act) {
     // The dialog shows the request as a command, which must name the source too.
     prepared.path = await withOwnSource(prepared.path);
     const wanted = await ask(act.name, prepared);
-    if (wanted) carryOut(id, wanted, prepared);
+    if (wanted) carryOut(id, act, wanted, prepared);
   } catch (trouble) {
     keep(id, bad(`Action failed: ${trouble.message}`));
   } finally {
@@ -56,18 +56,34 @@ export async function run(id, act) {
   }
 }
 
-async function carryOut(id, wanted, prepared) {
+async function carryOut(id, act, wanted, prepared) {
   keep(id, { kind: 'asked', text: 'Request sent; waiting for the result …' });
   try {
     const showProgress = text => keep(id, { kind: 'asked', text });
     keep(id, prepared.told(await prepared.send(wanted, showProgress)));
   } catch (trouble) {
+    if (trouble.body?.code === 'confirmation_required' && !isAsking) {
+      keep(id);
+      await run(id, confirmation(act, { ...prepared, ...wanted }, trouble));
+      return;
+    }
     // Without an answer, or after a failure of the service, it may have been done all the same.
     const isOpen = trouble.status === 0 || trouble.status >= 500;
     const what = isOpen ? 'Outcome unknown' : 'Action failed';
     keep(id, bad(`${what}: ${trouble.message}`));
   }
 }
+
+/** The same request with an explicit yes, after the service has said what it would repeat or drop. */
+const confirmation = ({ name }, refused, { message }) => ({
+  name: `${name} anyway`,
+  prepare: () => ({
+    ...refused,
+    effects: [`Note that ${message.replace(/; to confirm.*/, '.')}`],
+    options: '',
+    body: { ...refused.body, force: true },
+  }),
+});
 
 /** Keeps an answer, or none, and has the page drawn with it. */
 function keep(id, answer) {

@@ -58,12 +58,13 @@ export const replay = subscription => ({
 });
 
 function replayDialog({ name, missed, skipped }) {
-  const body = { missed: missed > 0 };
+  const body = missed > 0 || !skipped ? { missed: missed > 0 } : { skipped: true };
   const field = (label, member, valueOf, attributes) => {
     const oninput = ({ target }) => (body[member] = valueOf(target) || undefined);
     return el('label', label, el('input', { name: member, oninput, ...attributes }));
   };
-  const checkbox = { type: 'checkbox', checked: body.missed };
+  const checkbox = (label, member) =>
+    field(label, member, ({ checked }) => checked, { type: 'checkbox', checked: Boolean(body[member]) });
   // A value that is no number is sent as it is, so that the consumer says what is wrong with it.
   const seq = ({ value }) => (/^\s*[1-9]\d*\s*$/.test(value) ? Number(value) : value.trim());
   const time = ({ value }) => value.trim();
@@ -72,15 +73,13 @@ function replayDialog({ name, missed, skipped }) {
     title: `Replay events for ${name}?`,
     effects: [
       `Stored events of all sources are queued for ${name} again, in order within each flow.`,
-      'Handled events are delivered again too, unless you choose only missed or skipped events.',
+      'Unless you choose only missed or skipped events, this includes handled ones, which you must then confirm.',
       'The dry run counts the events, those that would arrive late, and those no longer stored.',
     ],
     options: el(
       'div',
-      field('Only missed events ', 'missed', ({ checked }) => checked, checkbox),
-      skipped > 0
-        ? field('Only skipped events ', 'skipped', ({ checked }) => checked, { type: 'checkbox' })
-        : '',
+      checkbox('Only missed events ', 'missed'),
+      skipped > 0 ? checkbox('Only skipped events ', 'skipped') : '',
       field('Flow ID (optional) ', 'flow_id', ({ value }) => value),
       field('Kinds (optional, comma-separated) ', 'kinds', ({ value }) => value.match(/[^\s,]+/g)),
       field('First seq (optional) ', 'first_seq', seq),

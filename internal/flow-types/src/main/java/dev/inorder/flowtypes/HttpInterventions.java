@@ -40,6 +40,17 @@ public final class HttpInterventions {
     return JsonRequests.require(fields, Intervention.read(fields));
   }
 
+  /** The refusal of an action that would repeat or drop events, and that lacks {@code force}. */
+  public static Response unconfirmed(String consequence) {
+    return new Problem(
+            409,
+            "confirmation_required",
+            "Confirmation required",
+            consequence
+                + "; to confirm, add --yes to the command, or \"force\":true to the request")
+        .answer();
+  }
+
   public static Response answer(EventId id, Intervention request, Intervention.Outcome outcome) {
     return answer(
         request,

@@ -5,6 +5,7 @@ import static dev.inorder.launcher.terminal.CommandFailed.wrongUse;
 import dev.inorder.kit.service.ServiceName;
 import dev.inorder.launcher.client.ClientCommand;
 import dev.inorder.launcher.client.ClientCommand.ActorOption;
+import dev.inorder.launcher.client.Confirmation;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.ReaderList;
 import dev.inorder.launcher.terminal.ExitCode;
@@ -48,6 +49,12 @@ public final class ReadersCommand extends ClientCommand {
       paramLabel = "TEXT",
       description = "With delete: reason for the audit log.")
   private Optional<String> reason = Optional.empty();
+
+  @Option(
+      names = {"-y", "--yes"},
+      description =
+          "With delete: give up its unread events and unfinished erasures without asking.")
+  private boolean isConfirmed;
 
   @Override
   public Integer call() {
@@ -102,7 +109,11 @@ public final class ReadersCommand extends ClientCommand {
   }
 
   private void delete(Query query) {
-    var response = servers.producer().delete(query, actor.request(reason.orElseThrow()));
+    var response =
+        new Confirmation(output, isConfirmed)
+            .send(
+                actor.request(reason.orElseThrow()),
+                request -> servers.producer().delete(query, request));
     output.print(
         response,
         () ->

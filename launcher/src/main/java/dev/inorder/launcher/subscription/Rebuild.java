@@ -58,7 +58,7 @@ record Rebuild(SubscriptionClient client, Output output, ObjectNode request, Opt
     @Option(
         names = {"-y", "--yes"},
         description =
-            "Do not ask before a replay or a rebuild, and rebuild even if events are no longer stored or there is a warning. Resume even an unfinished rebuild.")
+            "Repeat handled events or drop waiting ones without asking. Rebuild even if events are no longer stored or there is a warning. Resume even an unfinished rebuild.")
     private boolean isConfirmed;
 
     boolean isConfirmed() {

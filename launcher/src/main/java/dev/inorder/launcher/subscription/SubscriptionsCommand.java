@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.launcher.client.ClientCommand;
 import dev.inorder.launcher.client.ClientCommand.ActorOption;
+import dev.inorder.launcher.client.Confirmation;
 import dev.inorder.launcher.client.Listing;
 import dev.inorder.launcher.client.Query;
 import dev.inorder.launcher.client.SourceOption.Source;
@@ -45,7 +46,7 @@ import picocli.CommandLine.Spec;
       "cancel NAME       stop a replay and unqueue its events; needs --reason",
       "rebuild NAME      pause, empty your tables, replay, resume; needs --reason",
       "acknowledge NAME  clear the missed events; needs --reason",
-      "delete NAME       delete the subscription and its backlog",
+      "delete NAME       delete it; needs --yes if events wait",
       "",
       "Create one with PUT /subscriptions/NAME or CONSUMER_SUBSCRIPTIONS."
     },
@@ -76,7 +77,7 @@ public final class SubscriptionsCommand extends ClientCommand {
         "NAME",
         "--actor --reason --dry-run --timeout --consumer-group --reader-done --marks-outdated --empty-with --emptied --yes"),
     ACKNOWLEDGE("NAME", "--actor --reason --dry-run --source"),
-    DELETE("NAME", "--dry-run");
+    DELETE("NAME", "--dry-run --yes");
 
     private final String arguments;
     private final String options;
@@ -276,7 +277,10 @@ public final class SubscriptionsCommand extends ClientCommand {
     }
     var response =
         action == Action.DELETE
-            ? servers.consumer().delete(subscription())
+            ? new Confirmation(output, steps.isConfirmed())
+                .send(
+                    ExactJson.MAPPER.createObjectNode(),
+                    request -> servers.consumer().delete(subscription(), request))
             : client()
                 .post(
                     action.word(), steps.isConfirmed() ? request().put("force", true) : request());
@@ -330,10 +334,8 @@ public final class SubscriptionsCommand extends ClientCommand {
 
   private void replay() throws InterruptedException {
     var request = filters.addTo(request());
-    if (!isDryRun && steps.asks()) {
-      confirm(request);
-    }
-    var plan = postToSources(request);
+    boolean isConfirmed = steps.isConfirmed() || (!isDryRun && steps.asks() && confirm(request));
+    var plan = new Confirmation(output, isConfirmed).send(request, this::postToSources);
     var lines =
         new ArrayList<>(
             List.of(
@@ -352,19 +354,24 @@ public final class SubscriptionsCommand extends ClientCommand {
     }
   }
 
-  /** A count that has stopped at its limit may lack the repeats. */
-  private void confirm(ObjectNode request) {
+  /**
+   * Shows the preview if the replay may repeat events, and returns whether it has asked. A count
+   * that has stopped at its limit may lack the repeats.
+   */
+  private boolean confirm(ObjectNode request) {
     var plan = client().preview(request);
     boolean isOfUnhandled =
         request.path("missed").asBoolean() || request.path("skipped").asBoolean();
     boolean mayRepeat = plan.path("repeated").asLong() > 0 || !plan.path("counted_all").asBoolean();
     var question =
         "Replay %s for subscription %s?".formatted(MissText.events(plan.path("events")), name);
-    if (mayRepeat
-        && !isOfUnhandled
-        && !Question.confirm(output, MissText.caveats(plan), question)) {
+    if (!mayRepeat || isOfUnhandled) {
+      return false;
+    }
+    if (!Question.confirm(output, MissText.caveats(plan), question)) {
       throw CommandFailed.refused("nothing was replayed");
     }
+    return true;
   }
 
   /** One request takes back only some of many events, and none of a flow that a worker holds. */

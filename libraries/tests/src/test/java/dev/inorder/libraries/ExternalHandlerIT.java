@@ -53,6 +53,6 @@ class ExternalHandlerIT {
           .hasSize(EVENTS)
           .doesNotHaveDuplicates();
     }
-    Stack.request(Stack.CONSUMER, "DELETE", "/subscriptions/calls", "");
+    Stack.request(Stack.CONSUMER, "DELETE", "/subscriptions/calls", "{\"force\":true}");
   }
 }

@@ -75,7 +75,7 @@ class StarterSetUpIT {
   @AfterEach
   void stop() {
     context.close();
-    Stack.request(Stack.CONSUMER, "DELETE", "/subscriptions/" + name, "");
+    Stack.request(Stack.CONSUMER, "DELETE", "/subscriptions/" + name, "{\"force\":true}");
   }
 
   static Stream<DataSource> dataSources() {

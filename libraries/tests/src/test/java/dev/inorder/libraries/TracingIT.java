@@ -92,7 +92,7 @@ class TracingIT {
           .contains(untraced.log().get("traceId"))
           .doesNotContain(own.substring(3, 35));
     } finally {
-      Stack.request(Stack.CONSUMER, "DELETE", "/subscriptions/" + name, "");
+      Stack.request(Stack.CONSUMER, "DELETE", "/subscriptions/" + name, "{\"force\":true}");
     }
   }
 

@@ -36,7 +36,7 @@ abstract class WorkerFixture implements Worker.Listener {
     for (var worker : workers) {
       worker.close();
     }
-    Stack.request(Stack.CONSUMER, "DELETE", "/subscriptions/" + name, "");
+    Stack.request(Stack.CONSUMER, "DELETE", "/subscriptions/" + name, "{\"force\":true}");
   }
 
   /** Queues one event for each flow. */

@@ -72,7 +72,7 @@ class WorkerIT extends WorkerFixture {
         Stack.CONSUMER,
         "POST",
         "/subscriptions/" + name + "/replay",
-        "{\"actor\":\"anna\",\"reason\":\"test\"}");
+        "{\"actor\":\"anna\",\"reason\":\"test\",\"force\":true}");
     Stack.eventually(() -> assertThat(events).hasSize(4));
     Stack.append("log." + name, List.of(name + ":A"));
 

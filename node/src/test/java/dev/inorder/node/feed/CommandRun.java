@@ -35,12 +35,16 @@ record CommandRun(int code, String out, String err) {
 
   /** Runs the suggested command that begins with these words. */
   CommandRun paste(String words) {
+    return paste(words, "");
+  }
+
+  CommandRun paste(String words, String options) {
     var line =
         out.lines()
             .map(String::strip)
             .filter(each -> each.startsWith("./inorder " + words))
             .findFirst();
     assertThat(line).as(out).isPresent();
-    return of(line.orElseThrow().substring("./inorder ".length()).replace("'", ""));
+    return of(line.orElseThrow().substring("./inorder ".length()).replace("'", "") + options);
   }
 }

@@ -30,7 +30,9 @@ class DeletionCommandsTest extends Network {
                 "Held back by reader payments: 3 events",
                 "It has not applied them."));
 
-    assertThat(at(orders, "retention 1s").paste("readers delete").ok())
+    assertThat(at(orders, "retention 1s").paste("readers delete").exit(1))
+        .contains("unread events (up to 4)", "--yes");
+    assertThat(at(orders, "retention 1s").paste("readers delete", " --yes").ok())
         .contains("no longer holds back retention");
     orders.start("retention: 1s");
     eventually(() ->

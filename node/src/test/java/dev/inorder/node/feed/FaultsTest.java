@@ -134,7 +134,7 @@ class FaultsTest extends Network {
 
     var emptied = node(engine, "payments").start(upstreams(orders.asUpstream(BEGINNING)));
     failsWith(emptied, "belongs to the database", "readers delete payments");
-    orders.producer("DELETE", "/readers/payments", SIGNED);
+    orders.producer("DELETE", "/readers/payments", Network.FORCED);
     eventually(() -> assertThat(emptied.handled("orders", "A")).hasSize(1));
 
     var recreated = orders(engine);

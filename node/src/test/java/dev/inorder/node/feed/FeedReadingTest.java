@@ -71,7 +71,8 @@ class FeedReadingTest extends Network {
             .contains("inorder_reader_lag{reader=\"shipping\"} 2.0", "inorder_outbox_backlog 2.0"));
 
     assertThat(orders.producer("DELETE", "/readers/shipping", "{}").status()).isEqualTo(400);
-    assertThat(orders.producer("DELETE", "/readers/shipping", SIGNED).status()).isEqualTo(200);
+    assertThat(orders.producer("DELETE", "/readers/shipping", Network.FORCED).status())
+        .isEqualTo(200);
     assertThat(orders.producer("GET", "/flows/A?wait=applied:2&timeout_ms=30000", "").status())
         .isEqualTo(200);
   }

@@ -145,7 +145,7 @@ class FlowCommandsTest extends Network {
 
     assertThat(at(orders, "readers delete payments").exit(2)).contains("needs a --reason");
     assertThat(at(orders, "readers show \u001b[2J").exit(2)).doesNotContain("\u001b");
-    assertThat(at(orders, "readers delete payments --reason=gone").ok())
+    assertThat(at(orders, "readers delete payments --reason=gone --yes").ok())
         .contains("deleted: reader payments");
     assertThat(at(orders, "readers payments").exit(1)).contains("there is no reader payments");
     assertThat(at(orders, "readers --json").ok()).contains("\"items\":[]");

@@ -61,7 +61,7 @@ class MissedEventsTest extends Network {
         .contains("not replayed: up to 2 events");
     assertThat(shown.paste("subscriptions acknowledge").ok()).startsWith("acknowledged: 2 events");
     awaitMissed(late);
-    assertThat(at(late, "subscriptions replay all --flow=A --kinds=order.* --reason=r").ok())
+    assertThat(at(late, "subscriptions replay all --flow=A --kinds=order.* --reason=r --yes").ok())
         .contains("replaying: 1 event", "up to 2 events", "All are queued");
     assertThat(at(late, "check").ok()).doesNotContain("missed");
   }

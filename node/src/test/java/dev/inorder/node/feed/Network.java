@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The nodes of one test, each with databases of its own on one engine. */
 abstract class Network {
   static final String SIGNED = "{'actor':'ann','reason':'a test'}";
+  static final String FORCED = "{'actor':'ann','reason':'a test','force':true}";
   static final String BEGINNING = "from: beginning";
 
   private static final AtomicInteger DATABASES = new AtomicInteger();

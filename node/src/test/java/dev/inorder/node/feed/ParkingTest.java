@@ -164,7 +164,7 @@ class ParkingTest extends Network {
     assertThat(first.status()).isEqualTo(202);
     assertThat(first.json().path("acknowledged").asBoolean()).isTrue();
 
-    orders.producer("DELETE", "/readers/payments", SIGNED);
+    orders.producer("DELETE", "/readers/payments", Network.FORCED);
     orders.append("order.noted", "B", 1);
     eventually(() ->
         assertThat(orders.producer("/flows/A").at("/readers/0/acknowledged_seqs").toString())

@@ -46,7 +46,7 @@ class ReaderCopyTest extends Network {
     orders.inOutbox("UPDATE epoch SET incarnation = 'earlier'");
     assertThat(at(orders.restart(), "resume --timeout=0").exit(1))
         .contains("reader mail has a second database");
-    assertThat(at(orders, "readers mail").paste("readers delete").ok())
+    assertThat(at(orders, "readers mail").paste("readers delete", " --yes").ok())
         .contains("deleted: reader mail~");
   }
 

@@ -61,7 +61,7 @@ class TypeChangeTest extends Network {
     orders.append("order.noted", "A", 1);
     eventually(() -> assertThat(mail.handled("orders", "A")).hasSize(1));
     mail.stop();
-    at(orders.restart(), "readers delete mail --reason=r").ok();
+    at(orders.restart(), "readers delete mail --reason=r --yes").ok();
     orders.producer("POST", "/flows/R/erase", SIGNED);
     awaitErased(orders, "R");
 

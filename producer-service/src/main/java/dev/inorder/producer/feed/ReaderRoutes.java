@@ -1,9 +1,11 @@
 package dev.inorder.producer.feed;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.inorder.event.Signature;
 import dev.inorder.flowtypes.BehindFlowJson;
 import dev.inorder.flowtypes.FeedLimits;
 import dev.inorder.flowtypes.HttpInterventions;
+import dev.inorder.flowtypes.JsonRequests;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.ProblemCode;
 import dev.inorder.kit.http.Request;
@@ -21,6 +23,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Lists, shows and deletes readers.
@@ -77,7 +80,16 @@ public record ReaderRoutes(
         Optional.of(request.path("name"))
             .filter(ServiceName::isOfCopy)
             .orElseGet(() -> name(request));
-    if (!readers.delete(name, HttpInterventions.signature(request), clock.instant())) {
+    var fields = JsonRequests.fields(request, Set.of("actor", "reason", "force"));
+    boolean isForced = JsonRequests.isSet(fields, "force");
+    var by = JsonRequests.require(fields, Signature.read(fields));
+    var owed = isForced ? ReaderStore.Owed.NOTHING : readers.owed(name);
+    if (!owed.equals(ReaderStore.Owed.NOTHING)) {
+      return HttpInterventions.unconfirmed(
+          "deleting reader %s would give up its unread events (up to %d), which retention may then delete, and its unfinished erasures (up to %d), whose payloads it would keep"
+              .formatted(name, owed.events(), owed.erasures()));
+    }
+    if (!readers.delete(name, by, clock.instant())) {
       throw notFound(name);
     }
     deleted.run();

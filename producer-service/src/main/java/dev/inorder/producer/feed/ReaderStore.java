@@ -22,6 +22,7 @@ import java.util.Optional;
 
 /** Stores the feed's readers, and the progress that they report. */
 public record ReaderStore(Database database, FeedHead head) {
+  private static final String HAS_FLOWS = "SELECT 1 FROM reader_flow WHERE reader = ? LIMIT 1";
 
   public List<Reader> all() {
     return database.read(ReaderTable::all);
@@ -74,6 +75,27 @@ public record ReaderStore(Database database, FeedHead head) {
                 new SqlReports(tx, reader, request, contact)
                     .record(updated -> ReaderCopyStore.move(tx, updated, request.caller())))
             .orElse(new Recorded(false, Optional.empty())));
+  }
+
+  /** What the producer still keeps for a reader with its copies, or for one copy. */
+  Owed owed(String name) {
+    head.catchUp();
+    return database.read(view -> {
+      long last = FeedRunTable.head(view);
+      var all = ReaderCopyStore.withCopies(view, name).stream().map(ReaderRow::reader).toList();
+      long fetched = all.stream().mapToLong(each -> each.progress().fetched()).min().orElse(last);
+      boolean isBehind =
+          all.stream()
+              .anyMatch(
+                  each -> each.progress().proven() < last || view.exists(HAS_FLOWS, each.name()));
+      return new Owed(
+          Math.max(0, last - fetched), isBehind ? DeletionTable.totals(view).erasingFlows() : 0);
+    });
+  }
+
+  /** Upper bounds, because they include the types that the reader does not want. */
+  record Owed(long events, long erasures) {
+    static final Owed NOTHING = new Owed(0, 0);
   }
 
   /** Deletes a reader with its copies, or one copy, and returns whether it existed. */

@@ -51,6 +51,10 @@ public record Subscription(
     return definition.webhook().filter(Definition.Webhook::isTemporary).isPresent();
   }
 
+  public boolean isRebuilding() {
+    return pause.filter(since -> since.reason().startsWith(REBUILDING)).isPresent();
+  }
+
   /** Whether it is the old name that a {@link Handover} has left behind. */
   public boolean isHandedOver() {
     return pause.map(Condition::reason).filter(Handover::isMoved).isPresent();

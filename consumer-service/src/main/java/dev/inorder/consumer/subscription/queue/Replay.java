@@ -25,7 +25,9 @@ public record Replay(
   public enum Only {
     ANY,
     MISSED,
-    SKIPPED
+    SKIPPED,
+    /** Missed or skipped. */
+    UNHANDLED
   }
 
   /** Both ends are included. */
@@ -56,6 +58,10 @@ public record Replay(
       long erased,
       boolean isComplete) {
     public static final Plan NOTHING = new Plan(0, 0, 0, 0, 0, 0, true);
+
+    public static Plan sum(List<Plan> plans) {
+      return plans.stream().reduce(NOTHING, Plan::plus);
+    }
 
     public Plan plus(Plan other) {
       return new Plan(
@@ -101,6 +107,11 @@ public record Replay(
     }
   }
 
+  /** The same without the events that are handled by the time it comes to them. */
+  public Replay withoutRepeats() {
+    return only == Only.ANY ? new Replay(flow, kinds, Only.UNHANDLED, seqs, times, isResend) : this;
+  }
+
   /** Whether it can deliver an event of a flow without the later ones. */
   public boolean mayOmitLatest(Subscription subscription) {
     return only != Only.ANY
@@ -116,6 +127,7 @@ public record Replay(
           case ANY -> "";
           case MISSED -> "missed ";
           case SKIPPED -> "skipped ";
+          case UNHANDLED -> "missed or skipped ";
         };
     return state
         + "events of "

@@ -52,7 +52,8 @@ final class ReplayTable {
   }
 
   private static Replay replay(Row row) {
-    var only = row.flag(7) ? Replay.Only.SKIPPED : Replay.Only.ANY;
+    var withMissed = row.flag(7) ? Replay.Only.UNHANDLED : Replay.Only.MISSED;
+    var withoutMissed = row.flag(7) ? Replay.Only.SKIPPED : Replay.Only.ANY;
     return new Replay(
         row.optionalText(1)
             // Release 0.5 stores some replays with a tab before the flow, or in its place.
@@ -60,7 +61,7 @@ final class ReplayTable {
             .filter(flow -> !flow.isEmpty())
             .map(FlowId::new),
         List.of(row.text(2).split(" ", -1)),
-        row.flag(3) ? Replay.Only.MISSED : only,
+        row.flag(3) ? withMissed : withoutMissed,
         new Replay.Range(row.integer(8), row.integer(9)),
         new Replay.Range(row.integer(10), row.integer(11)),
         row.flag(13));
@@ -74,8 +75,8 @@ final class ReplayTable {
             id,
             replay.flow().map(FlowId::value),
             String.join(" ", replay.kinds()),
-            replay.only() == Replay.Only.MISSED,
-            replay.only() == Replay.Only.SKIPPED,
+            replay.only() == Replay.Only.MISSED || replay.only() == Replay.Only.UNHANDLED,
+            replay.only() == Replay.Only.SKIPPED || replay.only() == Replay.Only.UNHANDLED,
             replay.seqs().first(),
             replay.seqs().last(),
             replay.times().first(),

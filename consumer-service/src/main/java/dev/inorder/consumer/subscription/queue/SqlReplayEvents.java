@@ -99,6 +99,7 @@ record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
     boolean isWantedBy(Replay replay) {
       return !event.kind().isEmpty()
           && KindPatterns.covers(replay.kinds(), event.kind())
+          && (isUnhandled || replay.only() != Replay.Only.UNHANDLED)
           && replay.seqs().contains(event.seq())
           && replay.times().contains(appliedAt);
     }
@@ -137,7 +138,7 @@ record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
     var job = start(replay, 0);
     var plan =
         switch (replay.only()) {
-          case ANY -> deleted(job);
+          case ANY, UNHANDLED -> deleted(job);
           case MISSED -> notStored(MissTable.count(view, subscription.id(), replay.flow()), true);
           case SKIPPED -> notStored(new SkipTable(subscription).count(view, replay.flow()), true);
         };
@@ -218,7 +219,7 @@ record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
     view.followIndexes();
     return view.list(
         switch (job.replay().only()) {
-          case ANY -> ALL;
+          case ANY, UNHANDLED -> ALL;
           case MISSED -> MISSED;
           case SKIPPED -> SKIPPED;
         },

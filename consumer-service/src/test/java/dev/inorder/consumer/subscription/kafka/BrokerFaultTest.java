@@ -162,7 +162,8 @@ class BrokerFaultTest extends KafkaFixture {
     assertThat(replayWarnings(",'missed':true")).contains(log.name() + " is compacted");
     assertThat(replayWarnings(",'kinds':['order.placed']")).isEmpty();
     assertThat(replayWarnings(",'flow_id':'A'")).isEmpty();
-    assertThat(act("events/replay", ",'kinds':['log.noted']").path("warnings")).hasSize(1);
+    assertThat(act("events/replay", ",'force':true,'kinds':['log.noted']").path("warnings"))
+        .hasSize(1);
   }
 
   private String replayWarnings(String members) {

@@ -56,7 +56,7 @@ class PostgresPublishingTest extends KafkaFixture {
     }
     publishTo("log");
     eventually(() -> assertThat(log.records()).hasSize(6));
-    consumer.delete("/subscriptions/events");
+    consumer.deleteAnyway("/subscriptions/events");
     publishTo("log");
     eventually(() -> assertThat(log.records()).hasSize(9));
 
@@ -77,7 +77,7 @@ class PostgresPublishingTest extends KafkaFixture {
     publishTo("log");
     apply(logged("A", 1), logged("A", 2));
     awaitHandled("events");
-    act("events/replay", "");
+    act("events/replay", ",'force':true");
     eventually(() -> assertThat(log.records()).hasSize(4));
 
     assertThat(readAsTheManualSays()).containsExactly("A-1", "A-2");

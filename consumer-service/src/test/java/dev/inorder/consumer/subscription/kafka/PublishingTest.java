@@ -117,7 +117,7 @@ class PublishingTest extends KafkaFixture {
     applyTo(second, logged("A", 1));
     awaitHandled("events");
 
-    act("events/replay" + second, "");
+    act("events/replay" + second, ",'force':true");
 
     eventually(() ->
         assertThat(log.records())

@@ -95,7 +95,7 @@ class TopicChangeTest extends KafkaFixture {
     assertThat(status("events").path("lag").asInt()).isEqualTo(FLOWS);
     assertThat(log.records()).isEmpty();
 
-    act("events/replay", ",'resend':true");
+    act("events/replay", ",'force':true,'resend':true");
     awaitStatus("events", "/lag", 2 * FLOWS);
     accept("recreated", "");
     awaitHandled("events");

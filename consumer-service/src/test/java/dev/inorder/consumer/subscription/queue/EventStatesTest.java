@@ -37,11 +37,11 @@ class EventStatesTest extends KindFixture {
     act("s/acknowledge", "");
     receiver.respondWith(request -> 200);
     awaitStates("1-1 handled, 2-2 unwanted, 3-3 acknowledged, 4-4 skipped, 5-5 waiting");
-    act("s/replay", "");
+    act("s/replay", ",'force':true");
     awaitStates("1-1 waiting, 2-2 unwanted, 3-5 waiting");
     act("s/cancel", "");
     awaitStates("1-1 handled, 2-2 unwanted, 3-3 acknowledged, 4-4 skipped, 5-5 waiting");
-    act("s/replay", "");
+    act("s/replay", ",'force':true");
     act("s/resume", "");
     awaitStates("1-1 handled, 2-2 unwanted, 3-5 handled");
     assertThat(status("s").path("arrived").asInt()).isEqualTo(3);

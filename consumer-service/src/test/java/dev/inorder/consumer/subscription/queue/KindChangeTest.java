@@ -94,7 +94,7 @@ class KindChangeTest extends KindFixture {
     var plan = act("s/replay", ",'missed':true");
     assertThat(plan.path("result").asText()).isEqualTo("unchanged");
     assertThat(plan.path("not_stored").asInt()).isEqualTo(2);
-    consumer.delete("/subscriptions/s");
+    consumer.deleteAnyway("/subscriptions/s");
     eventually(() ->
         assertThat(
                 consumer

@@ -85,7 +85,7 @@ class LostSubscriptionTest extends KindFixture {
     awaitHandled("s");
     assertThat(receiver.steps()).containsExactlyInAnyOrder("A1", "A2", "A3", "B2");
 
-    consumer.delete("/subscriptions/s");
+    consumer.deleteAnyway("/subscriptions/s");
     kinds("log.*");
     applyTo(second, logged("A", 4));
     Stream.of("s", "fresh").forEach(this::awaitHandled);

@@ -78,7 +78,7 @@ class ReplayControlTest extends KindFixture {
     assertThat(lastHistoryFlags(3)).containsExactly(true, false, true);
 
     receiver.respondWith(request -> 422);
-    act("s/replay", ",'first_seq':2,'last_seq':2");
+    act("s/replay", ",'force':true,'first_seq':2,'last_seq':2");
     awaitStatus("s", "/last_error/seq", 2);
     act("s/flows/A/skip", ",'seq':2");
     receiver.respondWith(request -> 204);
@@ -99,7 +99,7 @@ class ReplayControlTest extends KindFixture {
         () -> assertThat(consumer.tables().rows("SELECT seq FROM subscription_event")).hasSize(3));
 
     for (var filter : List.of("'flow_id':'A'", "'flow_id':'B','last_seq':1", "'flow_id':'C'")) {
-      act("s/replay", "," + filter);
+      act("s/replay", ",'force':true," + filter);
       awaitStatus("s", "/to_replay", "");
     }
     act("s/resume", "");
@@ -124,7 +124,7 @@ class ReplayControlTest extends KindFixture {
         () -> assertThat(consumer.tables().rows("SELECT seq FROM subscription_event")).hasSize(1));
 
     for (var filter : List.of("'last_seq':1", "'flow_id':'A'", "'flow_id':'B','resend':true")) {
-      assertThat(act("s/replay", "," + filter).has("warnings")).isFalse();
+      assertThat(act("s/replay", ",'force':true," + filter).has("warnings")).isFalse();
       awaitStatus("s", "/to_replay", "");
     }
     assertThat(act("s/replay", ",'dry_run':true").at("/warnings/0").asText()).contains("Resent");
@@ -193,7 +193,7 @@ class ReplayControlTest extends KindFixture {
     kinds("log.*");
     failQueueingOfSeq(2);
 
-    act("s/replay", ",'first_seq':2,'last_seq':3,'resend':true");
+    act("s/replay", ",'force':true,'first_seq':2,'last_seq':3,'resend':true");
 
     assertThat(
             consumer
@@ -222,7 +222,7 @@ class ReplayControlTest extends KindFixture {
     int received = receiver.received().size();
     eventually(
         () -> assertThat(counts(act("s/replay", ",'dry_run':true"), "waiting")).containsExactly(1));
-    act("s/replay", "");
+    act("s/replay", ",'force':true");
     awaitStatus("s", "/to_replay", "");
     assertThat(counts(status("s"), "lag", "missed", "skipped")).containsExactly(5, 0, 0);
 
@@ -248,7 +248,7 @@ class ReplayControlTest extends KindFixture {
     eventually(
         () -> assertThat(consumer.tables().rows("SELECT seq FROM subscription_event")).hasSize(1));
     failQueueingOfSeq(1);
-    act("s/replay", "");
+    act("s/replay", ",'force':true");
     awaitStatus("s", "/to_replay", 201);
     act("s/resume", "");
 
@@ -272,7 +272,8 @@ class ReplayControlTest extends KindFixture {
 
   private List<String> replayed(String filters) {
     int before = receiver.steps().size();
-    assertThat(act("s/replay", filters).path("result").asText()).isEqualTo("replaying");
+    assertThat(act("s/replay", ",'force':true" + filters).path("result").asText())
+        .isEqualTo("replaying");
     awaitHandled("s");
     return receiver.steps().stream().skip(before).toList();
   }

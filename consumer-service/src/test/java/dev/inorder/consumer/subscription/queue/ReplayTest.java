@@ -33,13 +33,13 @@ class ReplayTest extends KindFixture {
     assertThat(act("s/replay", ",'kinds':['order.*']").toString()).contains("/kinds/0");
     assertThat(act("s/replay?source=" + SOURCE, "").toString()).contains("invalid_request");
     assertThat(act("s/replay", ",'flow_id':'none'").path("result").asText()).isEqualTo("unchanged");
-    act("s/replay", ",'kinds':['log.other']");
+    act("s/replay", ",'force':true,'kinds':['log.other']");
     awaitHandled("s");
     assertThat(receiver.steps()).hasSize(4).endsWith("A2");
 
     act("s/pause", "");
     apply(logged("A", 3));
-    act("s/replay", ",'flow_id':'A'");
+    act("s/replay", ",'force':true,'flow_id':'A'");
     awaitStatus("s", "/to_replay", "");
     act("s/resume", "");
     awaitHandled("s");
@@ -66,11 +66,11 @@ class ReplayTest extends KindFixture {
     subscribe("s", receiver.webhook(""));
     failQueueingOfSeq(1);
 
-    act("s/replay", "");
+    act("s/replay", ",'force':true");
 
     awaitStatus("s", "/to_replay", 200);
     assertThat(status("s").path("lag").asInt()).isEqualTo(1_200);
-    assertThat(act("s/replay", "").path("code").asText()).isEqualTo("replay_running");
+    assertThat(act("s/replay", ",'force':true").path("code").asText()).isEqualTo("replay_running");
     assertThat(consumer.tables().rows("SELECT seq FROM subscription_event WHERE ready = 1"))
         .isEmpty();
     restart();

@@ -129,7 +129,7 @@ class SubscribeTest extends TakeFixture {
   void deletedSubscriptionComesBackPaused() throws SQLException {
     apply(logged("A", 1));
     declare("'mail', '{*}'");
-    consumer.delete("/subscriptions/mail");
+    consumer.deleteAnyway("/subscriptions/mail");
 
     assertThat(declare("'mail', '{*}'")).isEqualTo("created");
 
@@ -137,7 +137,7 @@ class SubscribeTest extends TakeFixture {
     assertThat(query(app, "SELECT flow_id FROM $.take('mail')")).isEmpty();
     app.commit();
     assertThat(status("mail").toString()).contains("it was deleted");
-    consumer.post("/subscriptions/mail/resume", BY);
+    act("mail/resume", ",'force':true");
     assertThat(query(app, "SELECT flow_id FROM $.take('mail')")).containsExactly("A");
   }
 
@@ -256,7 +256,7 @@ class SubscribeTest extends TakeFixture {
     declareAs("running", "log.a");
     assertThat(kinds("mail")).isEqualTo("[\"log.put\",\"log.a\"]");
 
-    consumer.delete("/subscriptions/mail");
+    consumer.deleteAnyway("/subscriptions/mail");
     declareAs("running", "log.a");
     assertThat(consumer.get("/subscriptions/mail").status()).isEqualTo(404);
   }

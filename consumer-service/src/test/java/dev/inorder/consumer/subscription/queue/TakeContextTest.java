@@ -87,7 +87,7 @@ class TakeContextTest extends TakeFixture {
     subscribe("stock", "");
     awaitStatus("stock", "/missed", 1);
 
-    act("stock/replay", "");
+    act("stock/replay", ",'force':true");
     awaitStatus("stock", "/to_replay", "");
     applyTo(second, logged("A", 3));
 

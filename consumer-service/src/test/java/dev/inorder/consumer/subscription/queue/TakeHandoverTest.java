@@ -30,7 +30,7 @@ class TakeHandoverTest extends TakeFixture {
     commits.commit();
     rollsBack.rollback();
     assertThat(take(commits, 10)).isEmpty();
-    consumer.delete("/subscriptions/stock");
+    consumer.deleteAnyway("/subscriptions/stock");
     List<String> taken = new ArrayList<>();
     eventually(() -> {
       taken.addAll(query(worker, TAKE_NEW));

@@ -86,7 +86,7 @@ class TakePauseTest extends TakeFixture {
     assertThat(take(worker, 10)).hasSize(3);
     worker.commit();
     queue("", logged("A", 3));
-    act("stock/replay", "");
+    act("stock/replay", ",'force':true");
     awaitStatus("stock", "/to_replay", "");
     assertThat(take(worker, 1)).containsExactly("A1");
 
@@ -104,7 +104,7 @@ class TakePauseTest extends TakeFixture {
     take(worker, 1);
     worker.commit();
     assertThat(take(worker, 1)).containsExactly("A2");
-    act("stock/replay", "");
+    act("stock/replay", ",'force':true");
     apply(logged("B", 1));
 
     assertThat(act("stock/cancel", "").path("result").asText()).isEqualTo("cancelled");

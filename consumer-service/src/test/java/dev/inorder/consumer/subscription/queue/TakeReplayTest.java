@@ -31,7 +31,7 @@ class TakeReplayTest extends TakeFixture {
     holder.commit();
     assertThat(take(holder, 1)).containsExactly("A2");
 
-    act("stock/replay", "");
+    act("stock/replay", ",'force':true");
     apply(logged("A", 3));
     subscribe("stock", "\"kinds\":[\"order.*\"]");
     apply(logged("A", 4));
@@ -65,7 +65,8 @@ class TakeReplayTest extends TakeFixture {
                   .mapToObj(flow -> logged(Character.toString(flow), seq))
                   .toArray(String[]::new));
           eventually(() ->
-              assertThat(act("stock/replay", "").path("result").asText()).isEqualTo("replaying"));
+              assertThat(act("stock/replay", ",'force':true").path("result").asText())
+                  .isEqualTo("replaying"));
         }
         awaitHandled("stock");
       } finally {

@@ -226,7 +226,7 @@ class TakeTest extends TakeFixture {
     var worker = worker();
     take(worker, 1);
 
-    consumer.delete("/subscriptions/stock");
+    consumer.deleteAnyway("/subscriptions/stock");
 
     var rows =
         "SELECT flow_id FROM subscription_event UNION ALL SELECT flow_id FROM subscription_cursor";
@@ -241,7 +241,7 @@ class TakeTest extends TakeFixture {
     var rows = "SELECT 'feed' FROM subscription_feed UNION SELECT 'bound' FROM subscription_bound";
     eventually(() -> assertThat(consumer.tables().rows(rows)).hasSize(2));
 
-    consumer.delete("/subscriptions/stock");
+    consumer.deleteAnyway("/subscriptions/stock");
 
     eventually(() -> assertThat(consumer.tables().rows(rows)).isEmpty());
   }

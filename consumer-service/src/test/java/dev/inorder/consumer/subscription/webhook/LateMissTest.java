@@ -63,7 +63,7 @@ class LateMissTest extends SubscriptionFixture {
             ServerSocketFactory.getDefault(),
             (number, socket) -> RawReceiver.write(socket, RawReceiver.OK))) {
       subscribe("s", receiver.webhook("").replace(":" + receiver.port(), ":" + raw.port()));
-      act("s/replay", "");
+      act("s/replay", ",'force':true");
       awaitHandled("s");
       RawReceiver.write(raw.connections.getFirst(), RawReceiver.ERROR);
       awaitStatus("s", "/missed", 1);

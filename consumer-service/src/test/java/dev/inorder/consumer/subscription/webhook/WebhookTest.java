@@ -387,7 +387,7 @@ class WebhookTest extends SubscriptionFixture {
     apply(logged("A", 1), logged("B", 1));
     awaitStatus("mail", "/lag", 1);
 
-    assertThat(consumer.delete("/subscriptions/mail").word()).isEqualTo("deleted");
+    assertThat(consumer.deleteAnyway("/subscriptions/mail").word()).isEqualTo("deleted");
     assertThat(consumer.delete("/subscriptions/mail").word()).isEqualTo("not_found");
     for (var table : List.of("feed", "event", "cursor")) {
       eventually(() ->

@@ -42,7 +42,7 @@ public final class DeletionTable {
     tx.defer(ADD, events, position);
   }
 
-  static DeletionStore.Totals totals(Snapshot view) {
+  public static DeletionStore.Totals totals(Snapshot view) {
     return view.one(
         TOTALS,
         row ->

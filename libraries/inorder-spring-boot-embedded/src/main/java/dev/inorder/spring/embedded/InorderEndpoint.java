@@ -76,6 +76,7 @@ final class InorderEndpoint {
       @Nullable String kinds,
       @Nullable Boolean missed,
       @Nullable Long events,
+      @Nullable Boolean force,
       @Nullable Boolean dry_run,
       @Nullable Boolean dryRun) {
     if (!hasActions) {
@@ -91,6 +92,7 @@ final class InorderEndpoint {
             .put("seq", seq)
             .put("missed", missed)
             .put("events", events)
+            .put("force", force)
             .put("dry_run", dry_run == null ? dryRun : dry_run);
     body.properties().removeIf(member -> member.getValue().isNull());
     Stream.ofNullable(kinds)

@@ -83,7 +83,7 @@ class MonitoringIT extends Applications {
     assertThat(
             send(
                 scale + "replay",
-                "{'reason':'test','source':'depot','missed':false,'kinds':'parcel.weighed'}"))
+                "{'reason':'test','source':'depot','missed':false,'force':true,'kinds':'parcel.weighed'}"))
         .contains("\"events\":1");
     eventually(() ->
         assertThat(database.handled()).containsExactlyInAnyOrder("B weighed", "a/b %;c weighed"));

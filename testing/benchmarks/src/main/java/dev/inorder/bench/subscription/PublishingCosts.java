@@ -162,7 +162,7 @@ public final class PublishingCosts {
     if (seqs.values().stream().mapToLong(Long::longValue).sum() != events) {
       throw new IllegalStateException(contender + " did not handle every event; " + stand.log());
     }
-    subscription("DELETE", "", "", 200);
+    subscription("DELETE", "", "{\"force\":true}", 200);
     stand.await(() -> 1 - session.number("SELECT count(*) FROM subscription_feed"), 1, POLL_NANOS);
     session.execute("DROP TABLE public.handled");
     return rate;

@@ -58,7 +58,7 @@ abstract class Subscriber implements AutoCloseable {
 
   @Override
   public void close() {
-    send("DELETE", "", "").require(200);
+    send("DELETE", "", "{\"force\":true}").require(200);
   }
 
   private Connection.Reply send(String method, String below, String json) {

@@ -38,7 +38,8 @@ class DeletionCommandsTest extends CommandStack {
     awaitOutput("retention 1s", "Held back by subscription mail", "subscriptions show mail");
     awaitOutput("projection", "erasing");
 
-    run(producer, "subscriptions delete mail").ok();
+    assertThat(run(producer, "subscriptions delete mail").errors()).contains("waiting", "--yes");
+    run(producer, "subscriptions delete mail --yes").ok();
     assertThat(run(producer, "erase D --reason=r --wait --json").ok())
         .contains("\"result\":\"erased\"");
     awaitOutput("flow D", "D is erased", "up to seq 1 are deleted", "Finished at seq 2");

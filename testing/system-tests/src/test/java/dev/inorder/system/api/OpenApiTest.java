@@ -145,7 +145,7 @@ class OpenApiTest {
       ask(
           inspection,
           "POST /subscriptions/mail/replay {\"actor\":\"anna\",\"reason\":\"again\"} -> 409 replay_running");
-      ask(inspection, "DELETE /subscriptions/mail -> 200 deleted");
+      ask(inspection, "DELETE /subscriptions/mail {\"force\":true} -> 200 deleted");
     } finally {
       receiver.stop(0);
     }

@@ -67,7 +67,11 @@ class RelayAndReadersTest {
             assertThat(send(byName, "GET", "/upstreams", "").at("/items/0/error").asText())
                 .contains("would handle them twice"));
       }
-      send(producer, "DELETE", "/readers/moved", "{'actor':'ann','reason':'a wrong key'}");
+      send(
+          producer,
+          "DELETE",
+          "/readers/moved",
+          "{'actor':'ann','reason':'a wrong key','force':true}");
       var source = send(producer, "GET", "/epoch", "").path("source").asText();
       try (var moved = reader(pushed, "moved", source, producer)) {
         eventually(

@@ -67,7 +67,7 @@ abstract class UnhandledFlowsContract extends CommandStack {
 
     reserve(producer, "C", 13);
     awaitAttention(producer, "C");
-    run(producer, "subscriptions delete mail").ok();
+    run(producer, "subscriptions delete mail --yes").ok();
     awaitAttention(producer);
   }
 

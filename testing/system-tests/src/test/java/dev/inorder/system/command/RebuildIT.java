@@ -94,7 +94,8 @@ class RebuildIT extends StackTest {
     assertThat(pause.get().json().toString()).contains("\"idle\":true").doesNotContain("waiting");
     sql("DELETE FROM model");
     // An earlier run was interrupted after it had started its replay.
-    run("replay").ok();
+    assertThat(run("replay").errors()).contains("has handled: up to 2", "--yes");
+    run("replay", "--yes").ok();
 
     assertThat(run("rebuild", "--emptied", "--json").json().path("events").asInt()).isEqualTo(2);
     assertThat(handleAll()).containsExactly("A1", "A2");

@@ -121,7 +121,13 @@ class SubscriptionCommandsIT extends StackTest {
     awaitOutput("(?s)mail \\(down\\).*cannot connect.*subscriptions show mail", "explain", "A");
     assertThat(run("subscriptions", "delete", "mail", "--dry-run").ok())
         .isEqualTo("dry run, would be deleted: subscription mail, lag 1\n");
-    assertThat(run("subscriptions", "delete", "mail", "--json").json().path("result").asText())
+    assertThat(run("subscriptions", "delete", "mail").errors())
+        .contains("1 waiting event", "--yes");
+    assertThat(
+            run("subscriptions", "delete", "mail", "--yes", "--json")
+                .json()
+                .path("result")
+                .asText())
         .isEqualTo("deleted");
     assertThat(run("subscriptions", "show", "mail").errors()).contains("mail does not exist");
 

@@ -47,7 +47,10 @@ class ErasureConsoleIT extends NetworkPageTest {
     refused.clear();
     orders
         .producer()
-        .send("DELETE", "/readers/stock", Optional.of("{\"actor\":\"ann\",\"reason\":\"gone\"}"));
+        .send(
+            "DELETE",
+            "/readers/stock",
+            Optional.of("{\"actor\":\"ann\",\"reason\":\"gone\",\"force\":true}"));
     open(orders, "#flow=A");
     awaitText("#flow", "erased at the producer and at every consumer", "committed: @erased");
     assertThat(browser.text("#flow")).doesNotContain("ann@example.com");

@@ -187,6 +187,8 @@ class NodeConsoleIT extends NetworkPageTest {
 
     click(onMap("readers", "billing") + " a");
     act("#peer", "delete reader", "retired");
+    awaitText("#ask", "unread events (up to 1)");
+    browser.press("#ask", "delete reader anyway");
     awaitText("#peer", "Reader billing is deleted");
     eventually(
         () -> assertThat(browser.text("#map")).contains("1 reader").doesNotContain("billing"));

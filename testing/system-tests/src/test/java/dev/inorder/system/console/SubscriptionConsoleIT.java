@@ -123,6 +123,21 @@ class SubscriptionConsoleIT extends BrowserTest {
     awaitText(".audit", "tester skip event 2 for billing: sent manually");
     assertThat(handled("B")).containsExactly("B#1", "B#3");
     assertThat(browser.has(PROGRESS + " button")).isFalse();
+
+    refused.clear();
+    open("#");
+    awaitText(subscription("billing"), "1 skipped");
+    act(subscription("billing"), "replay", "the handler is fixed");
+    awaitText("#subscription-result", "Replaying 1 event for billing");
+    eventually(() -> assertThat(handled("B")).containsExactly("B#1", "B#3", "B#2"));
+
+    eventually(() -> assertThat(browser.text(subscription("billing"))).doesNotContain("skipped"));
+    awaitText(subscription("billing"), "0 unhandled");
+    act(subscription("billing"), "replay", "all of them");
+    awaitText("#ask", "would repeat events that subscription billing has handled");
+    assertThat(handled("B")).hasSize(3);
+    browser.press("#ask", "replay anyway");
+    eventually(() -> assertThat(handled("B")).hasSize(6));
   }
 
   @Test

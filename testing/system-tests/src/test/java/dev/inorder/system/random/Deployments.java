@@ -115,7 +115,7 @@ final class Deployments {
       copy.addReplica(network.surroundings("drill"));
       copy.start("upstreams: { %s }".formatted(edge.upstream()));
       copy.node().awaitStart();
-      network.delete(copy.consumer(), "/subscriptions/" + EntryTable.SAGA, "{}");
+      network.delete(copy.consumer(), "/subscriptions/" + EntryTable.SAGA, "{\"force\":true}");
       inbox.origin().book(flow, network.catalog.newestKind());
       inbox.origin().erase(Catalog.TYPE, flow);
       var copied = new Edge(edge.producer(), copy, edge.link(), edge.type(), edge.start()).inbox();

@@ -122,7 +122,7 @@ final class Operator {
     inbox.origin().book(flow, stage.catalog.newestKind());
     subscriber.awaitHandled(flow, 2);
     stage.applications().forEach(Application::burst);
-    stage.post(consumer, subscriber.path("replay"), Stage.SIGNATURE);
+    stage.post(consumer, subscriber.path("replay"), Stage.signed("\"force\":true"));
     awaitQueued(subscriber);
     subscriber.decisions().replay(inbox.committed().call(), new Range(flow.value(), 1, 2));
     hold.release();
@@ -141,7 +141,7 @@ final class Operator {
     stage
         .await("the subscription is idle")
         .until(() -> consumer.get().get(path), reply -> reply.body().path("idle").asBoolean());
-    stage.post(consumer.get(), subscriber.path("replay"), Stage.SIGNATURE);
+    stage.post(consumer.get(), subscriber.path("replay"), Stage.signed("\"force\":true"));
     awaitCancelled(subscriber, Stage.SIGNATURE);
     stage.post(consumer.get(), path + "/resume", Stage.SIGNATURE);
   }

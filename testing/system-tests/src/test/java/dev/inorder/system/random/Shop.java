@@ -226,7 +226,7 @@ final class Shop implements AutoCloseable {
         .until(
             () -> shop.consumer().get("/subscriptions/kafka/topics").body(),
             topics -> topics.at("/items/0/change").asText().equals("recreated"));
-    shop.run("subscriptions", "replay", "kafka", "--resend", "--reason=test");
+    shop.run("subscriptions", "replay", "kafka", "--resend", "--reason=test", "--yes");
     shop.run("topics", "kafka", "--accept=recreated", "--reason=test");
   }
 
@@ -333,7 +333,7 @@ final class Shop implements AutoCloseable {
   }
 
   private void replay(String flow) {
-    act("replay", Stage.signed("\"flow_id\":\"" + flow + "\""));
+    act("replay", Stage.signed("\"force\":true,\"flow_id\":\"" + flow + "\""));
     awaitStatus("to_replay", "");
     expectHistory(flow);
   }

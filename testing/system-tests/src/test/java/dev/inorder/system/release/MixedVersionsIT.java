@@ -115,7 +115,7 @@ class MixedVersionsIT {
     assertThat(
             billing
                 .consumer()
-                .post("/subscriptions/charge/replay", WebhookReceiver.OPERATOR)
+                .post("/subscriptions/charge/replay", WebhookReceiver.FORCED)
                 .status())
         .isEqualTo(200);
     Handled.takeOnly(billingUrl, "charge", "a 1," + expected);

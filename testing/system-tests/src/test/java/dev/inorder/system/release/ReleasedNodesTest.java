@@ -130,7 +130,7 @@ class ReleasedNodesTest {
     for (var copies : items(library, "/readers").findValues("copies")) {
       for (var name : copies.findValuesAsText("name")) {
         var response =
-            library.send("DELETE", "/readers/" + name, Optional.of(WebhookReceiver.OPERATOR));
+            library.send("DELETE", "/readers/" + name, Optional.of(WebhookReceiver.FORCED));
         assertThat(response.status()).as("%s", response.body()).isEqualTo(200);
       }
     }

@@ -24,6 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Receives the fixtures' webhooks. A subscription posts to the path of its name. */
 final class WebhookReceiver implements AutoCloseable {
+  static final String FORCED = "{\"actor\":\"anna\",\"reason\":\"upgraded\",\"force\":true}";
   static final String OPERATOR = "{\"actor\":\"anna\",\"reason\":\"upgraded\"}";
 
   /** Where the fixtures send webhooks. A test replaces them with {@link #host()}. */

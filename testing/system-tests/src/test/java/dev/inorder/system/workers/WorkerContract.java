@@ -81,7 +81,7 @@ abstract class WorkerContract {
     workers.forEach(Handler::close);
     workers.clear();
     sql("SELECT pg_advisory_unlock_all()");
-    consumer.send("DELETE", "/subscriptions/" + name, Optional.empty());
+    consumer.send("DELETE", "/subscriptions/" + name, Optional.of("{\"force\":true}"));
   }
 
   @ParameterizedTest

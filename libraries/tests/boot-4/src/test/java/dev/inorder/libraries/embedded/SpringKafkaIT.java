@@ -74,7 +74,7 @@ class SpringKafkaIT extends Applications {
 
     var subscription = context.getBean(EmbeddedNode.class).consumerUrl() + "/subscriptions/kafka";
     eventually(() -> assertThat(send(subscription, "")).contains("\"lag\":0"));
-    send(subscription + "/replay", "{'actor':'test','reason':'test'}");
+    send(subscription + "/replay", "{'actor':'test','reason':'test','force':true}");
 
     eventually(() ->
         assertThat(topic.records())
