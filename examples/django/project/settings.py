@@ -1,4 +1,5 @@
 import os
+import secrets
 
 from psycopg.conninfo import conninfo_to_dict
 
@@ -10,4 +11,4 @@ INSTALLED_APPS = ["inorder.django", "inorder.django.testing", "shop"]
 ROOT_URLCONF = "shop.urls"
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 ALLOWED_HOSTS = ["127.0.0.1", "localhost"]
-SECRET_KEY = "only for this example"
+SECRET_KEY = secrets.token_urlsafe()  # This example signs nothing that must outlast the process.

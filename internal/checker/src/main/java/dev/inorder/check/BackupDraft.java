@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.inorder.kit.database.DatabaseUnusable;
+import dev.inorder.kit.text.GitIgnore;
 import dev.inorder.storage.sqlite.Restore;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -55,6 +56,7 @@ final class BackupDraft implements AutoCloseable {
             }
             var draft = new BackupDraft(folder, lock);
             draft.discard();
+            Files.writeString(in(folder).resolve(GitIgnore.NAME), "*\n");
             return draft;
           } catch (IOException | DatabaseUnusable e) {
             lock.close();
@@ -97,6 +99,7 @@ final class BackupDraft implements AutoCloseable {
           Files.deleteIfExists(new Manifest(folder).file());
           for (var files : List.of(copies, List.of(new Manifest(draft).file()))) {
             for (var file : files) {
+              GitIgnore.add(folder.resolve(file.getFileName()));
               Files.move(Restore.sync(file), folder.resolve(file.getFileName()));
             }
             Restore.sync(folder);

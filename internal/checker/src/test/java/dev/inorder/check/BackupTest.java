@@ -88,7 +88,8 @@ class BackupTest {
     make();
 
     assertThat(to.toFile().list())
-        .containsExactlyInAnyOrder("producer.db", "consumer.db", "manifest.json");
+        .containsExactlyInAnyOrder("producer.db", "consumer.db", "manifest.json", ".gitignore");
+    assertThat(to.resolve(".gitignore")).content().contains("/producer.db*\n", "/consumer.db*\n");
     assertThat(new Backup(to).restoreProducer(restored).database()).exists();
     assertThatThrownBy(this::make).hasMessageContaining("holds a complete backup");
   }

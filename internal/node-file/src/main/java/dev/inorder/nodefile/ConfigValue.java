@@ -340,7 +340,7 @@ public record ConfigValue(Path file, Element element, Settings settings) {
   }
 
   private String expanded() {
-    return Placeholders.expand(written(), settings, this::invalid);
+    return Placeholders.expand(written(), file, settings, this::invalid);
   }
 
   /** Without the values. */

@@ -2,17 +2,22 @@ package dev.inorder.nodefile;
 
 import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
+import dev.inorder.kit.text.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** <code>${NAME}</code> and <code>${NAME:-default}</code> in the values of a file. */
+/** <code>${NAME}</code>, <code>${NAME:-default}</code> and <code>${file:PATH}</code> in values. */
 final class Placeholders {
   private static final Pattern IN_DOCUMENT = Pattern.compile("\\$\\{([^{}\\n]*)}");
   private static final Pattern IN_VALUE =
-      Pattern.compile("\\$\\$\\{|\\$\\{(?:([A-Za-z_]\\w*)(?::-([^{}]*))?})?");
+      Pattern.compile(
+          "\\$\\$\\{|\\$\\{(?:([A-Za-z_]\\w*)(?::-([^{}]*))?}|file:([^{}\\p{Cntrl}]+)})?");
 
   /** How shells, make and Windows write a variable. */
   private static final Pattern OTHER_SYNTAX =
@@ -35,7 +40,7 @@ final class Placeholders {
   }
 
   static boolean occurIn(String text) {
-    return IN_VALUE.matcher(text).results().anyMatch(found -> found.group(1) != null);
+    return IN_VALUE.matcher(text).results().anyMatch(found -> found.group().endsWith("}"));
   }
 
   /** What to append to an error about a value with a variable in another syntax, or nothing. */
@@ -50,16 +55,20 @@ final class Placeholders {
   }
 
   /** Replaces them once: what a variable holds is not searched for more. */
-  static String expand(String text, Settings settings, Function<String, RuntimeException> fault) {
+  static String expand(
+      String text, Path file, Settings settings, Function<String, RuntimeException> fault) {
     return IN_VALUE
         .matcher(text)
-        .replaceAll(found -> Matcher.quoteReplacement(value(found, settings, fault)));
+        .replaceAll(found -> Matcher.quoteReplacement(value(found, file, settings, fault)));
   }
 
   private static String value(
-      MatchResult found, Settings settings, Function<String, RuntimeException> fault) {
+      MatchResult found, Path file, Settings settings, Function<String, RuntimeException> fault) {
     if (found.group().equals("$${")) {
       return "${";
+    }
+    if (found.group(3) != null) {
+      return content(file.resolveSibling(found.group(3)), fault);
     }
     var name = found.group(1);
     if (name == null) {
@@ -71,5 +80,17 @@ final class Placeholders {
         .map(Setting::text)
         .or(() -> Optional.ofNullable(found.group(2)))
         .orElseThrow(() -> fault.apply("needs the variable %s, which is not set".formatted(name)));
+  }
+
+  private static String content(Path file, Function<String, RuntimeException> fault) {
+    try {
+      return Optional.of(TextFile.read(file).strip())
+          .filter(text -> !text.isEmpty())
+          .orElseThrow(() -> fault.apply("needs the file %s, which is empty".formatted(file)));
+    } catch (IOException e) {
+      throw fault.apply(
+          "needs the file %s, which %s"
+              .formatted(file, Files.exists(file) ? "cannot be read" : "does not exist"));
+    }
   }
 }

@@ -71,11 +71,15 @@ public final class InitCommand implements Callable<Integer> {
             Starter.nameOf(folder), port.orElseGet(InitCommand::freePort), engine(chosen), chosen);
     var files = starter.files();
     boolean hadFlows = Files.exists(Path.of("flows"));
-    NewFiles.write(files);
+    NewFiles.write(starter);
 
     var out = command.commandLine().getOut();
     out.printf("Wrote %s for the node %s.%n", String.join(", ", files.keySet()), starter.name());
     out.println(databaseNote(starter));
+    if (!starter.ignored().isEmpty()) {
+      out.printf(
+          "The webhook's secret is in %s, which .gitignore now lists.%n", Starter.SECRET_FILE);
+    }
     out.printf("%n%s", nextSteps(starter, installer));
     if (hadFlows) {
       warn(

@@ -2,9 +2,10 @@ package dev.inorder.launcher.init;
 
 import static dev.inorder.launcher.terminal.CommandFailed.refused;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
-import static java.nio.file.StandardOpenOption.CREATE_NEW;
 
+import dev.inorder.kit.text.GitIgnore;
 import dev.inorder.nodefile.NodeFile;
+import dev.inorder.storage.sqlite.files.FileOwner;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -12,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** Creates a project's files in the current folder, and overwrites nothing. */
@@ -20,7 +20,10 @@ final class NewFiles {
   private NewFiles() {}
 
   /** Writes every file or none. A node file with another extension is in the way too. */
-  static void write(Map<String, String> files) throws IOException {
+  static void write(Starter starter) throws IOException {
+    var secrets = starter.secrets();
+    var files = starter.files();
+    files.putAll(secrets);
     var existing =
         Stream.concat(NodeFile.FILE_NAMES.stream(), files.keySet().stream())
             .distinct()
@@ -32,28 +35,33 @@ final class NewFiles {
               .formatted(String.join(", ", existing)));
     }
     var created = new ArrayList<Path>();
-    for (var file : files.entrySet()) {
-      try {
-        create(Path.of(file.getKey()), file.getValue(), created);
-      } catch (IOException e) {
-        for (var path : created.reversed()) {
-          Files.delete(path);
-        }
-        throw refused(
-            "nothing was written, because %s cannot be created: %s"
-                .formatted(file.getKey(), reason(e)));
+    var current = "";
+    try {
+      for (var file : files.entrySet()) {
+        current = file.getKey();
+        var path = Path.of(current);
+        createFolder(path, created);
+        created.add(
+            secrets.containsKey(current) ? FileOwner.createPrivate(path) : Files.createFile(path));
+        Files.writeString(path, file.getValue());
       }
+      current = GitIgnore.NAME;
+      for (var name : starter.ignored()) {
+        GitIgnore.add(Path.of(name));
+      }
+    } catch (IOException e) {
+      for (var path : created.reversed()) {
+        Files.delete(path);
+      }
+      throw refused(
+          "nothing was written, because %s cannot be created: %s".formatted(current, reason(e)));
     }
   }
 
-  private static void create(Path file, String text, List<Path> created) throws IOException {
+  private static void createFolder(Path file, List<Path> created) throws IOException {
     var folder = file.getParent();
     if (folder != null && !Files.isDirectory(folder)) {
       created.add(Files.createDirectory(folder));
-    }
-    try (var writer = Files.newBufferedWriter(file, CREATE_NEW)) {
-      created.add(file);
-      writer.write(text);
     }
   }
 

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +26,7 @@ import java.util.SequencedMap;
 @SuppressWarnings("InlineFormatString") // The templates read better as whole texts.
 record Starter(String name, int port, Engine engine, Optional<Language> language) {
   static final String NODE_FILE = "inorder.yaml";
+  static final String SECRET_FILE = "demo_webhook.secret";
 
   /** The node has three, and a program's webhook has the fourth. */
   static final int PORTS = 4;
@@ -49,8 +51,9 @@ record Starter(String name, int port, Engine engine, Optional<Language> language
         demo_billing:  # It gets every event, unless you list some, as in kinds: [demo_order.placed]
           from: beginning
           webhook:
-            url: http://127.0.0.1:%s
-            secrets: ["${DEMO_WEBHOOK_SECRET:-%s}"]
+            url: http://127.0.0.1:%1$s
+            # Git ignores this file. Elsewhere, create it with: echo "whsec_$(openssl rand -base64 32)" > %2$s
+            secrets: ["${file:%2$s}"]
       """;
 
   enum Engine {
@@ -76,29 +79,43 @@ record Starter(String name, int port, Engine engine, Optional<Language> language
 
   /** Each file's path in the project, and its text. */
   SequencedMap<String, String> files() {
-    var secret = WebhookSecrets.generate();
     var files = new LinkedHashMap<String, String>();
-    files.put(NODE_FILE, nodeFile(secret));
+    files.put(NODE_FILE, nodeFile());
     files.put("flows/demo_order.yaml", resource("demo_order.yaml"));
-    language.ifPresent(found -> files.put(found.program, program(found, secret)));
+    language.ifPresent(found -> files.put(found.program, program(found)));
     return files;
   }
 
-  private String nodeFile(String secret) {
+  /** The files that only their owner may read, with their texts. */
+  Map<String, String> secrets() {
+    return hasWebhook() ? Map.of(SECRET_FILE, WebhookSecrets.generate() + "\n") : Map.of();
+  }
+
+  /** What Git must ignore. The node does that for its own databases. */
+  List<String> ignored() {
+    return hasWebhook()
+        ? List.of(SECRET_FILE, "first_event.db", "first_event.received")
+        : List.of();
+  }
+
+  private boolean hasWebhook() {
+    return engine == Engine.SQLITE && language.isPresent();
+  }
+
+  private String nodeFile() {
     return switch (engine) {
       case POSTGRES -> NODE.formatted(name, "${DATABASE_URL}", port);
       case SQLITE ->
           NODE.formatted(name, "data/" + name + "  # This folder holds the SQLite files.", port)
-              + language.map(_ -> WEBHOOK.formatted(webhookPort(port), secret)).orElse("");
+              + (hasWebhook() ? WEBHOOK.formatted(webhookPort(port), SECRET_FILE) : "");
     };
   }
 
   /** The resources are valid programs, so that the linters can check them. */
-  private String program(Language found, String secret) {
+  private String program(Language found) {
     return resource(engine.name().toLowerCase(Locale.ROOT) + "/" + found.program)
         .replace("127.0.0.1:" + USUAL_PORT, "127.0.0.1:" + port)
-        .replace("PORT = " + webhookPort(USUAL_PORT), "PORT = " + webhookPort(port))
-        .replace("whsec_SECRET", secret);
+        .replace("PORT = " + webhookPort(USUAL_PORT), "PORT = " + webhookPort(port));
   }
 
   private static int webhookPort(int first) {

@@ -2,6 +2,7 @@ package dev.inorder.storage.sqlite;
 
 import dev.inorder.kit.database.DatabaseEvent;
 import dev.inorder.kit.database.DatabaseUnusable;
+import dev.inorder.kit.text.GitIgnore;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Database.DiskUse;
 import dev.inorder.storage.OldestRelease;
@@ -81,6 +82,7 @@ public final class SqliteDatabase implements Database {
     var file = locate(path);
     var lock = DatabaseLock.of(file);
     try {
+      keepOutOfGit(file);
       var opened = new DatabaseFile(file, schema, lock, events);
       var ready = opened.open(clock);
       events.accept(ready.how());
@@ -209,6 +211,14 @@ public final class SqliteDatabase implements Database {
       FileUse.stopServing(file);
     }
     lock.close();
+  }
+
+  private static void keepOutOfGit(Path file) {
+    try {
+      GitIgnore.add(file);
+    } catch (IOException e) {
+      // Somebody else maintains the folder's list, which is no reason not to serve.
+    }
   }
 
   /**

@@ -275,11 +275,23 @@ class DatabaseTest {
   }
 
   @Test
+  void gitIgnoresEveryFileOfADatabase() throws IOException {
+    try (var database = open(FIRST)) {
+      insert(database, "a", 1);
+      var prefix = Files.readString(folder.resolve(".gitignore")).replaceAll("^/|[*]\n$", "");
+      assertThat(folder.toFile().list())
+          .filteredOn(name -> !name.equals(".gitignore"))
+          .hasSizeGreaterThan(2)
+          .allMatch(name -> name.startsWith(prefix));
+    }
+  }
+
+  @Test
   void theFilesAreReadableByTheirOwnerAlone() throws IOException {
     try (var database = open(FIRST)) {
       insert(database, "a", 1);
       try (var files = Files.list(folder)) {
-        for (var file : files.toList()) {
+        for (var file : files.filter(each -> !each.endsWith(".gitignore")).toList()) {
           assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
               .as(file.toString())
               .isEqualTo("rw-------");

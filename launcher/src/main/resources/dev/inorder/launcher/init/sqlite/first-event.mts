@@ -1,6 +1,7 @@
 // Places an order over HTTP, and bills it when its webhook arrives. Run it with: node first-event.mts
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { DatabaseSync } from 'node:sqlite';
 import { setTimeout } from 'node:timers/promises';
@@ -8,7 +9,7 @@ import { Producer, Webhooks } from 'inorder';
 import { start } from 'inorder-node';
 
 // inorder.yaml has the same secret and ports, and defines the subscription.
-const SECRET = process.env.DEMO_WEBHOOK_SECRET || 'whsec_SECRET';
+const SECRET = readFileSync('demo_webhook.secret', 'utf8').trim();
 const PRODUCER_URL = 'http://127.0.0.1:8081';
 const WEBHOOK_PORT = 8084;
 
@@ -17,7 +18,7 @@ db.exec('CREATE TABLE IF NOT EXISTS demo_invoice (order_id text PRIMARY KEY, tot
 
 // A handler must store its effect before it returns. The folder then records the event, so a crash between the two
 // repeats the call, and the insert must tolerate that. With PostgreSQL, both can commit in one transaction instead.
-const webhooks = new Webhooks('data/received', 'demo_billing', { secrets: SECRET })
+const webhooks = new Webhooks('first_event.received', 'demo_billing', { secrets: SECRET })
   .on<{ total: number }>('demo_order.placed', async event => {
     db.prepare('INSERT INTO demo_invoice VALUES (?, ?) ON CONFLICT DO NOTHING').run(event.flowId, event.payload.total);
   });

@@ -1,6 +1,5 @@
 """Places an order over HTTP, and bills it when its webhook arrives. Run it with: python first_event.py"""
 
-import os
 import sqlite3
 import sys
 import threading
@@ -8,12 +7,13 @@ import time
 import uuid
 from contextlib import closing
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
 
 import inorder
 import inorder_node
 
 # inorder.yaml has the same secret and ports, and defines the subscription.
-SECRET = os.environ.get("DEMO_WEBHOOK_SECRET") or "whsec_SECRET"
+SECRET = Path("demo_webhook.secret").read_text().strip()
 PRODUCER_URL = "http://127.0.0.1:8081"
 WEBHOOK_PORT = 8084
 DATABASE = "first_event.db"

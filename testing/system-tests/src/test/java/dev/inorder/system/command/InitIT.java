@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,24 @@ class InitIT {
     assertThat(run(0, "init")).contains(last + " for the node", hint);
     assertThat(folder.resolve(last)).isNotEmptyFile();
     assertThat(run(0, "node", "--check")).contains("is valid", "flow types: 1");
+  }
+
+  @Test
+  void secretIsOnlyInAPrivateIgnoredFileAndHasNoFallback() throws Exception {
+    Files.writeString(folder.resolve(".gitignore"), "/mine");
+    run(0, "init", "--language=python");
+    var file = folder.resolve("demo_webhook.secret");
+    var secret = Files.readString(file).strip();
+
+    assertThat(secret).startsWith("whsec_");
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+        .isEqualTo("rw-------");
+    assertThat(folder.resolve("inorder.yaml")).content().doesNotContain(secret);
+    assertThat(folder.resolve("first_event.py")).content().doesNotContain(secret);
+    assertThat(folder.resolve(".gitignore")).content().startsWith("/mine\n/demo_webhook.secret*\n");
+
+    Files.delete(file);
+    assertThat(run(2, "node", "--check")).contains("demo_webhook.secret, which does not exist");
   }
 
   @Test

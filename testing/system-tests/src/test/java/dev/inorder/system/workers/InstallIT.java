@@ -100,6 +100,11 @@ class InstallIT {
     var count =
         "new (require('node:sqlite').DatabaseSync)('first_event.db').prepare('SELECT * FROM demo_invoice').all().length";
     assertThat(Packages.run(project, "node -p \"" + count + "\"", Map.of())).isEqualTo("2\n");
+    assertThat(
+            Packages.run(project, "git init -q . 2>/dev/null; git add .; git ls-files", Map.of())
+                .lines())
+        .allMatch(file -> file.matches("(.*/)?[.]gitignore|.*[.](yaml|py|mts)"))
+        .contains("inorder.yaml");
   }
 
   @ParameterizedTest
