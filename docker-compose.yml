@@ -40,9 +40,9 @@ x-settings: &settings
   OTEL_TRACES_SAMPLER:
   OTEL_TRACES_SAMPLER_ARG:
 
-# Lets the services bind to all addresses without tokens. This is safe because only these containers
-# are on the network, and ports are published on the host's loopback only.
-x-guarded: &guarded elsewhere
+# Without tokens, the services serve only this host and the containers of this network. Publishing on
+# loopback is not enough: before version 28, Docker lets the host's neighbours reach such a port.
+x-guarded: &guarded subnet
 
 # The services register the flow types in this folder when they start. After changing it, run
 # ./inorder types register or docker compose restart.
@@ -131,7 +131,12 @@ services:
     user: nobody
     read_only: true
     init: true
-    entrypoint: [socat, "tcp-listen:8083,fork,reuseaddr", "tcp:relay-worker:8083"]
+    # It hides the client's address from the service, so it must refuse other subnets itself.
+    entrypoint:
+      - sh
+      - -c
+      - exec socat "tcp4-listen:$$1,fork,reuseaddr,range=$$(hostname):255.255.255.0" "tcp:$$0:$$1"
+    command: [relay-worker, "8083"]
     ports: ["127.0.0.1:${RELAY_PORT:-8083}:8083"]
 
   # Two replicas of each service, independent of the three above and on separate ports. Replicas
@@ -174,19 +179,19 @@ services:
   producers-port:
     extends: relay-port
     profiles: [postgres]
-    entrypoint: [socat, "tcp-listen:8081,fork,reuseaddr", "tcp:producers:8081"]
+    command: [producers, "8081"]
     ports: !override ["127.0.0.1:${PRODUCERS_PORT:-8181}:8081"]
 
   consumers-port:
     extends: relay-port
     profiles: [postgres]
-    entrypoint: [socat, "tcp-listen:8082,fork,reuseaddr", "tcp:consumers:8082"]
+    command: [consumers, "8082"]
     ports: !override ["127.0.0.1:${CONSUMERS_PORT:-8182}:8082"]
 
   relays-port:
     extends: relay-port
     profiles: [postgres]
-    entrypoint: [socat, "tcp-listen:8083,fork,reuseaddr", "tcp:relays:8083"]
+    command: [relays, "8083"]
     ports: !override ["127.0.0.1:${RELAYS_PORT:-8183}:8083"]
 
   # The producer and the consumer each have their own PostgreSQL server.
@@ -197,16 +202,19 @@ services:
     image: postgres:17
     shm_size: 128m
     environment:
-      # No password: only these containers are on the network, and no port is published.
+      # No password: it accepts only this network's subnet, and no port is published.
       POSTGRES_HOST_AUTH_METHOD: trust
-    volumes: ["producer-postgres:/var/lib/postgresql/data"]
+    command: [postgres, -c, hba_file=/etc/pg_hba.conf]
+    volumes:
+      - producer-postgres:/var/lib/postgresql/data
+      - &subnet-only ./build/pg_hba.conf:/etc/pg_hba.conf:ro,z
     healthcheck:
       <<: *health
       test: [CMD, pg_isready, --host=127.0.0.1, --username=postgres]
 
   consumer-postgres:
     <<: *postgres
-    volumes: ["consumer-postgres:/var/lib/postgresql/data"]
+    volumes: ["consumer-postgres:/var/lib/postgresql/data", *subnet-only]
 
   prometheus:
     <<: *container

@@ -1,9 +1,11 @@
 # Three services with a database each. See README.md.
-# All ports are published on loopback only, which is why fixed passwords and no tokens are enough.
+# The ports are published on loopback, and Inorder and the databases refuse other subnets. Only
+# therefore are fixed passwords and no tokens enough.
 name: inorder-example
 
 x-database: &database
   image: postgres:17
+  command: [postgres, -c, hba_file=/etc/pg_hba.conf]
   restart: unless-stopped
   healthcheck:
     test: [CMD, pg_isready, --host=127.0.0.1]
@@ -19,7 +21,8 @@ x-spring: &spring
     # The embedded node serves its feed on this port, and its console two above.
     INORDER_PORTS: 8081
     INORDER_HOST: 0.0.0.0
-    INORDER_GUARDED: elsewhere
+    INORDER_GUARDED: subnet
+    SPRING_DATASOURCE_PASSWORD: example
 
 services:
   order-service:
@@ -67,17 +70,17 @@ services:
   order-db:
     <<: *database
     environment: {POSTGRES_USER: orders, POSTGRES_PASSWORD: example}
-    volumes: ["order-db:/var/lib/postgresql/data"]
+    volumes: ["order-db:/var/lib/postgresql/data", &subnet-only "./pg_hba.conf:/etc/pg_hba.conf:ro,z"]
 
   stock-db:
     <<: *database
     environment: {POSTGRES_USER: stock, POSTGRES_PASSWORD: example}
-    volumes: ["stock-db:/var/lib/postgresql/data"]
+    volumes: ["stock-db:/var/lib/postgresql/data", *subnet-only]
 
   payment-db:
     <<: *database
     environment: {POSTGRES_USER: payments, POSTGRES_PASSWORD: example}
-    volumes: ["payment-db:/var/lib/postgresql/data"]
+    volumes: ["payment-db:/var/lib/postgresql/data", *subnet-only]
 
 volumes:
   order-db:

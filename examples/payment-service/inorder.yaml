@@ -1,6 +1,6 @@
 name: payments
 database: ${DATABASE_URL}
-guarded: elsewhere  # by the network of compose.yaml; in production, use tokens
+guarded: subnet  # that of compose.yaml; in production, use tokens
 upstreams:
   orders: { url: "${ORDERS_URL}", from: beginning }
 subscriptions:

@@ -1,9 +1,11 @@
 # The producer, the relay and the consumer between two databases. See README.md.
-# All ports are published on loopback only, which is why fixed passwords and no tokens are enough.
+# The ports are published on loopback, and Inorder and the databases refuse other subnets. Only
+# therefore are fixed passwords and no tokens enough.
 name: inorder-relay-example
 
 x-database: &database
   image: postgres:17
+  command: [postgres, -c, hba_file=/etc/pg_hba.conf]
   restart: unless-stopped
   healthcheck:
     test: [CMD, pg_isready, --host=127.0.0.1]
@@ -15,7 +17,9 @@ services:
     <<: *database
     environment: {POSTGRES_USER: orders, POSTGRES_PASSWORD: example}
     ports: ["127.0.0.1:${ORDER_DB_PORT:-5491}:5432"]
-    volumes: ["./orders.sql:/docker-entrypoint-initdb.d/orders.sql:ro,z"]
+    volumes:
+      - ./orders.sql:/docker-entrypoint-initdb.d/orders.sql:ro,z
+      - &subnet-only ../pg_hba.conf:/etc/pg_hba.conf:ro,z
 
   producer-service:
     extends: {file: ../../docker-compose.yml, service: producer-service}
@@ -44,4 +48,4 @@ services:
     <<: *database
     environment: {POSTGRES_USER: stock, POSTGRES_PASSWORD: example}
     ports: ["127.0.0.1:${STOCK_DB_PORT:-5492}:5432"]
-    volumes: ["./stock.sql:/docker-entrypoint-initdb.d/stock.sql:ro,z"]
+    volumes: ["./stock.sql:/docker-entrypoint-initdb.d/stock.sql:ro,z", *subnet-only]

@@ -1,6 +1,6 @@
 spring:
   application.name: orders
-  datasource: { url: "jdbc:postgresql://order-db/orders", username: orders, password: example }
+  datasource: { url: "jdbc:postgresql://order-db/orders", username: orders }
   sql.init.mode: always
   mvc.problemdetails.enabled: true
 

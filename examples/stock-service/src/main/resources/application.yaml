@@ -1,6 +1,6 @@
 spring:
   application.name: stock
-  datasource: { url: "jdbc:postgresql://stock-db/stock", username: stock, password: example }
+  datasource: { url: "jdbc:postgresql://stock-db/stock", username: stock }
   sql.init.mode: always
   mvc.problemdetails.enabled: true
 

@@ -29,10 +29,14 @@ class ConsumerSettingsTest {
   @Test
   void whatIsNotSetHasItsDefault() {
     var settings = new Settings(Map.of());
-    assertThat(ConsumerSettings.from(settings))
+    var read = ConsumerSettings.from(settings);
+    assertThat(read.entrance())
+        .extracting(Entrance::host, Entrance::port)
+        .containsExactly("127.0.0.1", 8082);
+    assertThat(read)
         .isEqualTo(
             new ConsumerSettings(
-                Entrance.open("127.0.0.1", 8082),
+                read.entrance(),
                 new Storage.LocalFile(Path.of("data/consumer.db")),
                 ApplyMode.AUTO,
                 Set.of(1),
@@ -63,10 +67,14 @@ class ConsumerSettingsTest {
             "CONSUMER_SOURCES", ONE + ", " + OTHER,
             "CONSUMER_KEEP_DAYS", "90");
     var settings = new Settings(environment);
-    assertThat(ConsumerSettings.from(settings))
+    var read = ConsumerSettings.from(settings);
+    assertThat(read.entrance())
+        .extracting(Entrance::host, Entrance::port)
+        .containsExactly("::1", 0);
+    assertThat(read)
         .isEqualTo(
             new ConsumerSettings(
-                Entrance.open("::1", 0),
+                read.entrance(),
                 new Storage.LocalFile(Path.of("/var/lib/inorder/c.db")),
                 ApplyMode.MANUAL,
                 Set.of(1, 2),

@@ -1,14 +1,17 @@
 package dev.inorder.node;
 
 import static dev.inorder.node.RunningNode.get;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.inorder.fixtures.FreePort;
 import dev.inorder.kit.database.DatabaseUnusable;
 import dev.inorder.kit.http.server.HttpServer;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
@@ -54,6 +57,36 @@ class NodeTest {
         assertThat(get(url).statusCode()).isEqualTo(401);
         assertThat(RunningNode.send(request).statusCode()).isEqualTo(200);
       }
+    }
+  }
+
+  @Test
+  void withoutTokensEveryPortRefusesAForeignHost(@TempDir Path folder) throws Exception {
+    try (var node = RunningNode.start(folder, ORDERS + "allowed_hosts: [orders.example]")) {
+      for (var url :
+          List.of(
+              node.producer("/outbox"),
+              node.producer("/metrics"),
+              node.consumer("/inbox"),
+              node.consumer("/health/ready"),
+              node.console("/console/"),
+              node.console("/console/api/consumer/inbox"))) {
+        assertThat(getWithHost(url, "foreign.example"))
+            .startsWith("HTTP/1.1 403")
+            .contains("foreign.example", "add it to allowed_hosts");
+        assertThat(getWithHost(url, "orders.example")).startsWith("HTTP/1.1 200");
+      }
+    }
+  }
+
+  /** The JDK's client does not let its caller set this header. */
+  private static String getWithHost(String url, String host) throws IOException {
+    var uri = URI.create(url);
+    try (var socket = new Socket(InetAddress.ofLiteral(uri.getHost()), uri.getPort())) {
+      var head =
+          "GET " + uri.getPath() + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n";
+      socket.getOutputStream().write(head.getBytes(UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), UTF_8);
     }
   }
 

@@ -29,7 +29,7 @@ public final class NodeFile {
       List.of("inorder.yaml", "inorder.yml", "inorder.json");
   private static final List<String> KEYS =
       List.of(
-          "name database database_file schemas connections flows retention ports host tokens tokens_file guarded tls webhook_hosts kafka kafka_properties upstreams subscriptions"
+          "name database database_file schemas connections flows retention ports host tokens tokens_file guarded allowed_hosts tls webhook_hosts kafka kafka_properties upstreams subscriptions"
               .split(" "));
   private static final int FIRST_PORT = 8081;
   private static final int MAX_PORT = 65_535;

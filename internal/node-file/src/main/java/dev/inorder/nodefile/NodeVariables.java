@@ -57,6 +57,7 @@ public final class NodeVariables {
     always(prefix + "_PORT", "ports", () -> Optional.of(Integer.toString(file.port(port))));
     add(prefix + "_HOST", file.get("host"), ConfigValue::text);
     add(prefix + "_GUARDED", file.get("guarded"), ConfigValue::text);
+    add(prefix + "_ALLOWED_HOSTS", file.get("allowed_hosts"), key -> String.join(",", key.words()));
     add(prefix + "_TOKENS", file.get("tokens"), ignored -> file.tokens().variable());
     add(prefix + "_TOKENS_FILE", file.get("tokens_file"), NodeVariables::existing);
     var tls = file.get("tls");

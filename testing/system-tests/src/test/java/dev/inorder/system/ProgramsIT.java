@@ -193,7 +193,7 @@ class ProgramsIT extends StackTest {
   }
 
   private static String get(String path) {
-    return "GET " + path + " HTTP/1.1\r\nHost: x\r\n\r\n";
+    return "GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n";
   }
 
   /** Returns the distinct matches of {@code answer}, which every connection must have. */

@@ -1,5 +1,6 @@
 package dev.inorder.kit.http;
 
+import dev.inorder.kit.http.AllowedHosts.Reach;
 import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
@@ -8,6 +9,7 @@ import dev.inorder.kit.tls.ServerKey;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 
 /** The access control settings that every service has. */
@@ -18,6 +20,7 @@ public final class EntranceSettings {
 
   private enum Guarded {
     HERE,
+    SUBNET,
     ELSEWHERE
   }
 
@@ -34,13 +37,18 @@ public final class EntranceSettings {
     var port = settings.port(service + "_PORT", usualPort);
     var tokens = settings.secrets(service + "_TOKENS", Tokens.RULE, Tokens::parse, Tokens.NONE);
     var guarded = settings.choice(service + "_GUARDED", Guarded.HERE);
+    var reach = guarded == Guarded.HERE ? Reach.LOOPBACK : Reach.NETWORK;
     if (tokens.isEmpty()
-        && guarded == Guarded.HERE
+        && reach == Reach.LOOPBACK
         && !isLoopback(settings.get(service + "_HOST", host))) {
       throw unprotected(settings, service);
     }
+    Consumer<Request> check = new AllowedHosts(settings, service, host, reach);
+    if (guarded == Guarded.SUBNET) {
+      check = check.andThen(new OwnSubnets(settings.get(service + "_GUARDED", "").name()));
+    }
     var limit = settings.optionalInteger(service + "_RATE_LIMIT", 1, LARGEST_LIMIT);
-    return new Entrance(host, port, tokens, tls(settings, service), limit);
+    return new Entrance(host, port, tokens, check, tls(settings, service), limit);
   }
 
   private static Optional<SSLContext> tls(Settings settings, String service) {

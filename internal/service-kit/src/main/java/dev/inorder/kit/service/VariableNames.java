@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** Finds the environment variables that are meant for Inorder, but are not its settings. */
 public final class VariableNames {
   private static final String COMMON =
-      "HOST PORT TOKENS TOKENS_FILE GUARDED TLS_CERTIFICATE TLS_KEY RATE_LIMIT ";
+      "HOST PORT TOKENS TOKENS_FILE GUARDED ALLOWED_HOSTS TLS_CERTIFICATE TLS_KEY RATE_LIMIT ";
 
   private static final String DATABASE = "DB DB_FILE DB_DEFAULT DB_CONNECTIONS ";
 

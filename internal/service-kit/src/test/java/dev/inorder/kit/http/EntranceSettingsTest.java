@@ -37,8 +37,8 @@ class EntranceSettingsTest {
         .hasLineCount(1);
     assertThat(read(Map.of("RELAY_HOST", host, "RELAY_TOKENS", "read:" + SECRET)).tokens())
         .isPresent();
-    assertThat(read(Map.of("RELAY_HOST", host, "RELAY_GUARDED", "elsewhere")))
-        .isEqualTo(Entrance.open(host, 80));
+    assertThat(read(Map.of("RELAY_HOST", host, "RELAY_GUARDED", "elsewhere")).host())
+        .isEqualTo(host);
   }
 
   @Test

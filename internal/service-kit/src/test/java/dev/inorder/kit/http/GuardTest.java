@@ -38,7 +38,12 @@ class GuardTest {
   private final HttpServer server =
       HttpServer.start(
           new Entrance(
-              "127.0.0.1", 0, Optional.of(tokens::get), Optional.empty(), Optional.empty()),
+              "127.0.0.1",
+              0,
+              Optional.of(tokens::get),
+              _ -> {},
+              Optional.empty(),
+              Optional.empty()),
           routes(),
           ignored -> {});
   private final HttpClient client = HttpClient.newHttpClient();

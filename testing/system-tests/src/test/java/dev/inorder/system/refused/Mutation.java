@@ -56,7 +56,7 @@ final class Mutation {
           "Expect: 100-continue\r\n",
           "Connection: close\r\n",
           "Upgrade: h2c\r\n",
-          "GET /health/live HTTP/1.1\r\nHost: x\r\n\r\n",
+          "GET /health/live HTTP/1.1\r\nHost: localhost\r\n\r\n",
           "HTTP/1.0",
           "\"event_id\":",
           "\"payload\":");

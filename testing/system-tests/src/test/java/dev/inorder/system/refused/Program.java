@@ -43,7 +43,7 @@ enum Program {
     var body = body(flow);
     return """
     POST %s HTTP/1.1
-    Host: x
+    Host: localhost
     Content-Type: application/json
     Content-Length: %d
 

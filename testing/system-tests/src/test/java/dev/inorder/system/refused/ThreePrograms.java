@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 /** The three programs at rest: one event has gone all its way, and no other is there. */
 final class ThreePrograms implements AutoCloseable {
-  private static final String APPLY = "POST /apply HTTP/1.1\r\nHost: x\r\n\r\n";
-  private static final String LEDGERS = "GET /flows/good HTTP/1.1\r\nHost: x\r\n\r\n";
+  private static final String APPLY = "POST /apply HTTP/1.1\r\nHost: localhost\r\n\r\n";
+  private static final String LEDGERS = "GET /flows/good HTTP/1.1\r\nHost: localhost\r\n\r\n";
 
   private final List<EveryRow> databases;
   private final Served producer;

@@ -22,7 +22,7 @@ class RateLimitTest {
   private final List<HttpEvent> events = Collections.synchronizedList(new ArrayList<>());
   private final HttpServer server =
       HttpServer.start(
-          new Entrance("127.0.0.1", 0, Optional.empty(), Optional.empty(), Optional.of(1)),
+          new Entrance("127.0.0.1", 0, Optional.empty(), _ -> {}, Optional.empty(), Optional.of(1)),
           new OperationsRoutes(
                   new PrometheusMeterRegistry(PrometheusConfig.DEFAULT), Optional::empty)
               .routes(),
