@@ -103,6 +103,16 @@ public record ConsumerSettings(
         RetentionSetting.read(settings, "CONSUMER_RETENTION"));
   }
 
+  /** The fault and its remedy, if these settings name nothing that events could come from. */
+  public Optional<String> missingSource() {
+    return upstreams
+        .reader()
+        .filter(_ -> upstreams.areRequired() && upstreams.all().isEmpty() && sources.isEmpty())
+        .map(name ->
+            "the node has no source; for its own events, add upstreams: { %s: { from: beginning } }"
+                .formatted(name));
+  }
+
   private static int limit(Settings settings, String name, int otherwise) {
     return settings.integer(name, otherwise, 1, LARGEST_LIMIT);
   }

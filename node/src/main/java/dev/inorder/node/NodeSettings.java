@@ -10,6 +10,7 @@ import dev.inorder.kit.service.DatabaseVariable;
 import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
+import dev.inorder.nodefile.ConfigValue;
 import dev.inorder.nodefile.NodeFile;
 import dev.inorder.producer.ProducerSettings;
 import dev.inorder.storage.postgres.Login;
@@ -49,27 +50,44 @@ public record NodeSettings(ProducerSettings producer, ConsumerSettings consumer,
         settings.has(UpstreamFile.VARIABLE)
             ? UpstreamFile.fromSetting(settings, producer.name())
             : UpstreamFile.read(file.get("upstreams"), settings, producer.name());
-    var consumer = ConsumerSettings.from(settings, pools, subscriptions, upstreams);
+    var consumer =
+        ConsumerSettings.from(
+            settings,
+            pools,
+            subscriptions,
+            producer.hasRelay() || isFedByTests(file) ? upstreams : upstreams.required());
     var console = EntranceSettings.read(settings, "RELAY", 8083);
     requireDistinctPorts(file, List.of(producer.entrance(), consumer.entrance(), console));
+    consumer
+        .missingSource()
+        .ifPresent(advice -> {
+          if (!subscriptions.isEmpty()) {
+            throw consumer.subscriptionsOrigin().fault("would get nothing: " + advice);
+          }
+          if (consumer.kafka().isPresent()) {
+            throw settings.get(Definition.Kafka.VARIABLE, "").fault("would get nothing: " + advice);
+          }
+        });
     var node = new NodeSettings(producer, consumer, console);
     if (consumer.kafka().isPresent() && !producer.hasRelay() && consumer.sources().isEmpty()) {
-      node.checkUpstreams(settings.get(Definition.Kafka.VARIABLE, ""));
+      node.checkOwnEvents(settings.get(Definition.Kafka.VARIABLE, ""));
     }
     return node;
   }
 
-  /** Without an upstream, a subscription from the file or a PUT would publish nothing at lag 0. */
-  private void checkUpstreams(Setting brokers) {
-    var upstreams = consumer.upstreams().all();
-    var problem =
-        "is set, but a node publishes only what it reads; for its own events, add upstreams: { %s: { from: beginning } }"
-            .formatted(name());
-    if (upstreams.isEmpty()) {
-      throw brokers.fault(problem);
-    }
-    if (upstreams.stream().allMatch(each -> each.remote().isPresent())) {
-      brokers.warn(problem);
+  /** The test kit calls handlers itself. It empties the upstreams, which no property can do. */
+  private static boolean isFedByTests(NodeFile file) {
+    var upstreams = file.get("upstreams");
+    return file.path().equals(ConfigValue.PROPERTIES)
+        && upstreams.isMapping()
+        && upstreams.members().isEmpty();
+  }
+
+  private void checkOwnEvents(Setting brokers) {
+    if (consumer.upstreams().all().stream().allMatch(each -> each.remote().isPresent())) {
+      brokers.warn(
+          "is set, but a node publishes only what it reads; for its own events, add upstreams: { %s: { from: beginning } }"
+              .formatted(name()));
     }
   }
 

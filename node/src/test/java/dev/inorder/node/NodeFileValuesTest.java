@@ -105,7 +105,9 @@ class NodeFileValuesTest {
             .formatted(text, WEBHOOK);
     var name = text.matches("[a-z]+") ? text : "x" + text;
 
-    var settings = RunningNode.settings(folder, file.replace("x" + text, name), Map.of());
+    var settings =
+        RunningNode.settings(
+            folder, file.replace("x" + text, name), Map.of("PRODUCER_RELAY", "on"));
 
     assertThat(settings.name()).isEqualTo(name);
     var webhook = settings.consumer().subscriptions().getFirst().webhook().orElseThrow();

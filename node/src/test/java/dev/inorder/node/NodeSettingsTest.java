@@ -119,9 +119,34 @@ class NodeSettingsTest {
   }
 
   @Test
+  void subscriptionNeedsAnUpstreamOrARelay() throws IOException {
+    var file = "name: a\ndatabase: postgres://db/a\nsubscriptions: {s: {from: beginning}}";
+
+    for (var upstreams : List.of("", "\nupstreams: {}")) {
+      assertThatThrownBy(() -> read(file + upstreams, Map.of()))
+          .hasMessageContainingAll(
+              "subscriptions would get nothing", "add upstreams: { a: { from: beginning } }");
+    }
+    assertThat(read(file, Map.of("PRODUCER_RELAY", "on")).consumer().subscriptions()).hasSize(1);
+  }
+
+  @Test
+  void valueCanComeFromAFileBesideTheNodesFile() throws IOException {
+    var file = "name: ${file:name.txt}";
+    assertThatThrownBy(() -> read(file, Map.of()))
+        .hasMessageContaining("name.txt, which does not exist");
+
+    Files.writeString(folder.resolve("name.txt"), "\n");
+    assertThatThrownBy(() -> read(file, Map.of())).hasMessageContaining("name.txt, which is empty");
+
+    Files.writeString(folder.resolve("name.txt"), "shop\n");
+    assertThat(read(file, Map.of()).name()).isEqualTo("shop");
+  }
+
+  @Test
   void publishingWithoutAnUpstreamIsRefused() {
     assertThatThrownBy(() -> read("name: a\nkafka: a:1", Map.of()))
-        .hasMessageContaining("kafka is set, but a node publishes only what it reads");
+        .hasMessageContaining("kafka would get nothing: the node has no source");
     assertThatThrownBy(
             () -> read("name: a\nkafka: a:1\nsubscriptions: {s: {kafka: {topic: t}}}", Map.of()))
         .hasMessageContaining("add upstreams: { a: { from: beginning } }");
@@ -171,6 +196,7 @@ class NodeSettingsTest {
         read(
             """
             name: a
+            upstreams: { a: { from: beginning } }
             subscriptions:
               s: { webhook: { url: "http://app/${PATH}/$${KEPT}", secrets: [${KEY}], concurrency: ${N} } }
             """,
@@ -232,7 +258,7 @@ class NodeSettingsTest {
           flows: ${SECRET}                     | flows names a path that does not exist
           host: 0.0.0.0                        | no tokens are configured: set tokens, or guarded: elsewhere
           host: ${SECRET}                      | host is "${SECRET}"; it must be a host name
-          guarded: yes                         | guarded is "yes"; it must be one of here, elsewhere
+          guarded: yes                         | guarded is "yes"; it must be one of here, subnet, elsewhere
           tokens: {}                           | tokens must map roles to at least one token
           tokens: ${EMPTY:-}                   | tokens has no value
           tokens: { write: ${SECRET} }         | tokens.write must be a token of 16 to 256

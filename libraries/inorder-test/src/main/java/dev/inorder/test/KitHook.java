@@ -73,7 +73,7 @@ final class KitHook implements NodeHook {
   @Override
   public void configure(Map<String, Object> file) {
     if (use == Use.NODE_TEST) {
-      file.remove("upstreams");
+      file.put("upstreams", Map.of());
       file.remove("ports");
     }
   }

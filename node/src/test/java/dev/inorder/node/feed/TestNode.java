@@ -78,15 +78,20 @@ final class TestNode implements AutoCloseable {
   TestNode start(String moreKeys) throws IOException {
     stop();
     keys = moreKeys;
-    var text =
+    var subscription =
         """
-        name: %s
-        ports: { producer: %d, consumer: %d, console: 0 }
         subscriptions:
           all:
             kinds: [order.*, refund.*]
             from: beginning
             webhook: { url: "http://127.0.0.1:%d/", secrets: [whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw] }
+        """
+            .formatted(receiver.getAddress().getPort());
+    var text =
+        """
+        name: %s
+        ports: { producer: %d, consumer: %d, console: 0 }
+        %s
         %s
         %s
         """
@@ -94,7 +99,7 @@ final class TestNode implements AutoCloseable {
                 name,
                 port,
                 consumerPort,
-                receiver.getAddress().getPort(),
+                keys.contains("upstreams:") ? subscription : "",
                 database.map("database: \"%s\""::formatted).orElse(""),
                 keys);
     var file =

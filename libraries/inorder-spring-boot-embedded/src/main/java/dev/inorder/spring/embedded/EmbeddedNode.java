@@ -29,9 +29,8 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ClassUtils;
 
 /**
- * The node in this application. Inject it to learn its addresses, whose ports are free ones unless
- * {@code inorder.ports} is set. A node that is served on the application's port has none. It starts
- * before the web server and the handlers, and stops after them.
+ * The node in this application. It has no port unless {@code inorder.ports} is set; inject it then
+ * to learn its addresses. It starts before the web server and the handlers, and stops after them.
  */
 public final class EmbeddedNode implements SmartLifecycle, NodeHealth {
   private static final Log LOG = LogFactory.getLog(EmbeddedNode.class);

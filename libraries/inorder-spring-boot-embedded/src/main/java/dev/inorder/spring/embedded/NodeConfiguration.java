@@ -62,9 +62,12 @@ final class NodeConfiguration {
       file.put("database", PropertyTree.literal(own.address()));
       login = Optional.of(own);
     }
-    boolean hasPorts =
-        !file.remove("ports", "off") && (file.containsKey("ports") || embedded.mounts().isEmpty());
+    boolean hasPorts = !file.remove("ports", "off") && file.containsKey("ports");
     addDefaults();
+    if (!file.containsKey("upstreams") && !kinds.isEmpty()) {
+      throw new CannotStart(
+          "The handlers would get nothing, because inorder.embedded.own-events is false and inorder.upstreams is empty. Switch the first on, or add an upstream");
+    }
     var node = IsolatedNode.prepare(new NodeHost(file, flows, login, hasPorts, kinds, workers));
     if (!node.hasTokens()) {
       embedded.mounts().stream()
@@ -106,7 +109,7 @@ final class NodeConfiguration {
           .bind("inorder.%s.schema".formatted(box), String.class)
           .ifBound(schema -> addTo(file, "schemas", box, schema));
     }
-    // Replicas on one machine, and the cached contexts of tests, must not collide.
+    // Only a port that the properties name is fixed, and only such a one keeps the JVM alive.
     List.of("producer", "consumer", "console").forEach(port -> addTo(file, "ports", port, "0"));
     if (embedded.ownEvents() && !readsItselfById(file)) {
       addTo(file, "upstreams", name, Map.of("from", "beginning"));

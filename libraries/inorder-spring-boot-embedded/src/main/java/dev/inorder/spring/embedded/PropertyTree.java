@@ -38,7 +38,7 @@ final class PropertyTree {
 
   /** Other names, such as those of the command line's variables, are ignored in the environment. */
   private static final String OF_NODE =
-      "(name|database|database_file|schemas|connections|flows|retention|ports|host|tokens|tokens_file|guarded|tls[.](certificate|key)|webhook_hosts|upstreams|subscriptions)([.].*)?";
+      "(name|database|database_file|schemas|connections|flows|retention|ports|host|tokens|tokens_file|guarded|allowed_hosts|tls[.](certificate|key)|webhook_hosts|upstreams|subscriptions)([.].*)?";
 
   /** These are numbers or switches, or are also bound by Spring itself. All others are text. */
   private static final String AS_PARSED =
@@ -49,6 +49,7 @@ final class PropertyTree {
           "database_file",
           "tokens_file",
           "token_file",
+          "allowed_hosts",
           "webhook_hosts",
           "rate_limit",
           "timeout_ms");

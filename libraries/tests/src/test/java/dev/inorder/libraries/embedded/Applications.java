@@ -26,6 +26,7 @@ import org.springframework.context.support.GenericApplicationContext;
 abstract class Applications {
   static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  static final String PORTS = "--inorder.ports=0";
   static final String TOKEN = "the-token-of-the-tracking-service";
 
   final List<ConfigurableApplicationContext> contexts = new ArrayList<>();

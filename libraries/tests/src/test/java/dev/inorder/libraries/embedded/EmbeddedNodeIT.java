@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.inorder.client.NewEvent;
 import dev.inorder.client.ReceivedEvent;
 import dev.inorder.client.Worker;
+import dev.inorder.fixtures.FreePort;
 import dev.inorder.fixtures.PostgresServer;
 import dev.inorder.spring.InorderHandler;
 import dev.inorder.spring.InorderOutbox;
@@ -107,6 +108,7 @@ class EmbeddedNodeIT extends Applications {
     var context =
         start(
             database,
+            PORTS,
             "--spring.application.name=Parcel Service",
             "--spring.main.lazy-initialization=true");
     Parcels.append(context, "A", "sent");
@@ -135,17 +137,31 @@ class EmbeddedNodeIT extends Applications {
   }
 
   @Test
+  void byDefaultItOpensNoPortAndStillHandlesEvents() throws ReflectiveOperationException {
+    var context = start(database);
+
+    Parcels.append(context, "A", "sent");
+
+    eventually(() -> assertThat(database.handled()).containsExactly("A parcel.sent"));
+    assertThat(health(context)).startsWith("UP");
+    assertThatThrownBy(context.getBean(EmbeddedNode.class)::producerUrl)
+        .hasMessageContaining("has no port; set inorder.ports");
+  }
+
+  @Test
   @Tag("proof")
   void handlersSelectSourceAndSchemaAndNoOtherEventIsDropped() throws IOException {
     var depot =
         start(
             Database.create(),
+            PORTS,
             "--inorder.name=depot",
             "--inorder.tokens.feed.application=" + TOKEN);
     var context =
         start(
             new SpringApplicationBuilder(Parcels.class, Selective.class),
             database,
+            PORTS,
             "--inorder.upstreams.depot.url=" + depot.getBean(EmbeddedNode.class).producerUrl(),
             "--inorder.upstreams.depot.from=beginning",
             "--inorder.upstreams.depot.token=" + TOKEN);
@@ -179,7 +195,7 @@ class EmbeddedNodeIT extends Applications {
   @Tag("one-boot")
   void oldReplicaHoldsAnEventOfANewKindUntilANewOneTakesIt() {
     start(database, "--release=2").close();
-    var old = start(database);
+    var old = start(database, PORTS);
 
     Parcels.append(old, "A", "sent", "scanned", "delivered");
 
@@ -254,7 +270,14 @@ class EmbeddedNodeIT extends Applications {
   @Test
   @Tag("proof")
   void ownFeedMayHaveItsSourceIdAsKeyAndIsDownUnderAnother() throws Exception {
-    start(database, "--inorder.embedded.own-events=false").close();
+    assertThatThrownBy(() -> start(database, "--inorder.embedded.own-events=false"))
+        .hasStackTraceContaining("The handlers would get nothing");
+    start(
+            database,
+            "--inorder.embedded.own-events=false",
+            "--inorder.upstreams.depot.from=now",
+            "--inorder.upstreams.depot.url=" + FreePort.find())
+        .close();
     var id = database.rows("SELECT id FROM outbox.identity").get(0);
 
     var context = start(database, "--inorder.upstreams.%s.from=beginning".formatted(id));

@@ -143,7 +143,10 @@ class MistakesIT extends Applications {
   void kindsThatAnUpstreamLacksAreReportedAtEachStart(CapturedOutput output) {
     var shop =
         start(
-            Database.create(), "--inorder.name=shop", "--inorder.flows=classpath:upstream-flows/");
+            Database.create(),
+            PORTS,
+            "--inorder.name=shop",
+            "--inorder.flows=classpath:upstream-flows/");
     String[] upstream = {
       "--inorder.upstreams.shop.from=beginning",
       "--inorder.upstreams.shop.url=" + shop.getBean(EmbeddedNode.class).producerUrl()

@@ -33,7 +33,7 @@ class PropertiesIT extends Applications {
             inorder.tokens: { read: [&first 1234567890123456e12, 0x1234567890abcdef, "${secret}"] }
             """);
 
-    var context = start(database, "--spring.config.additional-location=file:" + file);
+    var context = start(database, PORTS, "--spring.config.additional-location=file:" + file);
 
     var url = context.getBean(EmbeddedNode.class).producerUrl().resolve("/epoch").toURL();
     for (var token : List.of("1234567890123456e12", "0x1234567890abcdef", "0012345670123456")) {
@@ -68,7 +68,7 @@ class PropertiesIT extends Applications {
                 "inorder.subscriptions.audit.kinds[0]=parcel.sent",
                 "inorder.subscriptions.audit.kinds[1]=parcel.scanned");
 
-    var context = start(application, database);
+    var context = start(application, database, PORTS);
     var node = context.getBean(EmbeddedNode.class);
 
     assertThat(get(node.consumerUrl().resolve("/subscriptions/audit")))

@@ -49,6 +49,7 @@ class RestoreIT extends Applications {
     var depot =
         start(
             Database.create(),
+            PORTS,
             "--inorder.name=depot",
             "--inorder.tokens.feed.application=" + TOKEN);
     start(

@@ -29,6 +29,7 @@ final class Embedded {
             "--spring.config.name=embedded",
             "--spring.application.name=orders",
             "--spring.datasource.url=" + Producer.URL,
+            "--inorder.ports=0",
             "--inorder.flows=classpath:types/");
     for (var url : Consumer.URLS) {
       SpringApplication.run(
