@@ -38,7 +38,7 @@ class DeletionCommandsTest extends CommandStack {
     awaitOutput("retention 1s", "Held back by subscription mail", "subscriptions show mail");
     awaitOutput("projection", "erasing");
 
-    assertThat(run(producer, "subscriptions delete mail").errors()).contains("waiting", "--yes");
+    assertThat(run(producer, "subscriptions delete mail").exit(1)).contains("waiting", "--yes");
     run(producer, "subscriptions delete mail --yes").ok();
     assertThat(run(producer, "erase D --reason=r --wait --json").ok())
         .contains("\"result\":\"erased\"");
