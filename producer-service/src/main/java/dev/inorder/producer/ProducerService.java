@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 import dev.inorder.event.Event;
 import dev.inorder.event.SourceId;
 import dev.inorder.flowtypes.FlowFiles;
+import dev.inorder.flowtypes.FlowFolderStore;
 import dev.inorder.flowtypes.FlowTypeRoutes;
 import dev.inorder.flowtypes.SqlFlowTypes;
 import dev.inorder.flowtypes.SqlFlowTypes.LateSchemas;
@@ -128,6 +129,9 @@ public final class ProducerService implements AutoCloseable {
               timeouts.wake();
             });
     FlowFiles.register(settings.flowTypes(), types, kit.log()::warn);
+    if (settings.declaresFlowTypes()) {
+      new FlowFolderStore(database, clock).declare(settings.flowTypes());
+    }
 
     timeline = new Timeline(clock);
     var telemetry = new ProducerTelemetry(kit, timeline);

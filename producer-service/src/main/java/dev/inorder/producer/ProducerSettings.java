@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param lease how long a relay may keep what it claimed
  * @param age from which on the events of finished flows are archived; without it they never are
  * @param flowTypes the definitions to register at start, by file
+ * @param hasFlowFolder whether a folder is set for them, which may be empty
  * @param name what readers must call this producer; without it they may call it anything
  * @param hasRelay whether a relay pushes the events to a consumer
  * @param retention how long events are kept; without it only an erasure deletes any
@@ -33,6 +34,7 @@ public record ProducerSettings(
     Duration lease,
     Optional<Duration> age,
     List<FlowFile> flowTypes,
+    boolean hasFlowFolder,
     Optional<String> name,
     boolean hasRelay,
     Optional<Duration> retention) {
@@ -68,14 +70,23 @@ public record ProducerSettings(
         Duration.ofMillis(lease),
         settings.days("PRODUCER_KEEP_DAYS"),
         FlowFiles.fromSetting(settings, "PRODUCER_FLOWS"),
+        settings.has("PRODUCER_FLOWS"),
         ServiceName.read(settings, "PRODUCER_NAME"),
         settings.choice("PRODUCER_RELAY", Relay.ON) == Relay.ON,
         RetentionSetting.read(settings, "PRODUCER_RETENTION"));
   }
 
+  /**
+   * Whether a type that {@link #flowTypes} no longer has was removed. A node, which has a name, may
+   * have lost its folder with the last file.
+   */
+  boolean declaresFlowTypes() {
+    return hasFlowFolder || name.isPresent();
+  }
+
   /** These settings with other flow types. */
   public ProducerSettings with(List<FlowFile> types) {
     return new ProducerSettings(
-        entrance, database, backlogLimit, lease, age, types, name, hasRelay, retention);
+        entrance, database, backlogLimit, lease, age, types, true, name, hasRelay, retention);
   }
 }

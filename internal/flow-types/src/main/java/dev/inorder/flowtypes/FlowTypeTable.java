@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * The tables {@code flow_type} and {@code flow_type_event}, with a cache of compiled definitions.
@@ -31,6 +32,7 @@ FROM flow_type WHERE type = ?\
 INSERT INTO flow_type (type, digest, definition) VALUES (?, ?, ?)
 ON CONFLICT (type) DO UPDATE SET digest = excluded.digest, definition = excluded.definition\
 """;
+  private static final String DELETE = "DELETE FROM flow_type WHERE type = ?";
 
   /**
    * The first event of a kind and a change of its type exclude each other. First events share the
@@ -75,13 +77,13 @@ ON CONFLICT (type) DO UPDATE SET digest = excluded.digest, definition = excluded
         .toList();
   }
 
-  Registration decide(Snapshot view, FlowType next) {
+  Registration decide(Snapshot view, FlowType next, BooleanSupplier mayBeOlder) {
     var stored = find(view, Optional.of(next.name()));
     if (stored.isEmpty()) {
       return Registration.ofNew(next, digests(view).size());
     }
     return isUsed(view, next)
-        ? Registration.ofUsed(stored.get(), next, lateSchemas(view, next))
+        ? Registration.ofUsed(stored.get(), next, lateSchemas(view, next), mayBeOlder)
         : Registration.ofUnused(stored.get(), next);
   }
 
@@ -114,6 +116,11 @@ ON CONFLICT (type) DO UPDATE SET digest = excluded.digest, definition = excluded
 
   static void put(Transaction tx, FlowType type) {
     tx.changeOne(PUT, type.name(), type.digest(), type.json());
+  }
+
+  /** Deletes a type without events, and returns false if another replica was first. */
+  static boolean delete(Transaction tx, FlowType type) {
+    return tx.change(DELETE, type.name()) == 1;
   }
 
   private static List<Map.Entry<String, String>> digests(Snapshot view) {

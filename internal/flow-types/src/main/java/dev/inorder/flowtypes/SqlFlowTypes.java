@@ -17,6 +17,8 @@ import java.util.function.Consumer;
 
 /** The flow types in one database. */
 public final class SqlFlowTypes implements FlowTypes {
+  private static final String REGISTER = "register_flow_type";
+
   private final FlowTypeTable table = new FlowTypeTable();
   private final Database database;
   private final InstantSource clock;
@@ -125,11 +127,13 @@ public final class SqlFlowTypes implements FlowTypes {
     var outcome = plan.outcome;
     if (outcome.isWritten()) {
       FlowTypeTable.put(tx, type);
-      var subject = "flow type " + type.name() + " " + type.digest();
-      AuditTable.add(
-          tx, clock.instant(), new AuditTable.Entry("register_flow_type", subject, "", ""));
+      AuditTable.add(tx, clock.instant(), new AuditTable.Entry(REGISTER, subject(type), "", ""));
     }
     return outcome;
+  }
+
+  private static String subject(FlowType type) {
+    return "flow type " + type.name() + " " + type.digest();
   }
 
   private record Plan(FlowType type, Registration outcome) {}
@@ -147,8 +151,17 @@ public final class SqlFlowTypes implements FlowTypes {
     return new Plan(type, new Registration(outcome.result(), outcome.detail() + note));
   }
 
-  /** A consumer fires no timeouts. It follows the producer, whose definitions never say off. */
+  /**
+   * The producer tells a rollback from an edit by the definitions that it has had. A consumer
+   * decides on no append, and may have skipped a definition. It fires no timeouts, and follows the
+   * producer, whose definitions never say off.
+   */
   private Registration decide(Snapshot view, FlowType type) {
-    return table.decide(view, late == LateSchemas.OMIT ? type.withOtherTimeoutsOff() : type);
+    return switch (late) {
+      case REFUSE ->
+          table.decide(
+              view, type, () -> AuditTable.subjects(view, REGISTER).contains(subject(type)));
+      case OMIT -> table.decide(view, type.withOtherTimeoutsOff(), () -> true);
+    };
   }
 }

@@ -139,13 +139,13 @@ closed: shut | closed: shut, removed: gone | UPDATED | updated
 events: | events:~  removed: { 1: {} } | UPDATED | updated
 events: | events:~  closed: { 1: {} } | INCOMPATIBLE | closed gets its first schema
 type: string | type: string, description: who | UPDATED | updated
-          closed: shut | '' | SUBSET | transition closed from state open
+closed: shut | '' | INCOMPATIBLE | transition closed from state open is removed; put back
 closed: shut | slammed: shut | INCOMPATIBLE | closed from state open is removed
 closed: shut | closed: gone | INCOMPATIBLE | from "shut" to "gone"
 final: true | on: { opened: open } | INCOMPATIBLE | state gone
 initial: shut | initial: open | INCOMPATIBLE | initial state
 by: { | note: { type: string }~        by: { | UPDATED | updated
-by: { type: string } | {} | SUBSET | more properties in schema 1 of event opened
+by: { type: string } | {} | INCOMPATIBLE | schema 1 of event opened is changed at #/properties/by
 type: string | type: number | INCOMPATIBLE | schema 1 of event opened is changed at #/properties/by/type
 events: | projection: merge~events: | INCOMPATIBLE | projection
 """)
@@ -158,10 +158,33 @@ events: | projection: merge~events: | INCOMPATIBLE | projection
             next,
             next.firstSchemasSince(parse(DOOR)).stream()
                 .filter(kind -> !kind.name().equals("removed"))
-                .toList());
+                .toList(),
+            () -> false);
     assertThat(outcome.result()).isEqualTo(result);
     assertThat(outcome.detail()).contains(detail);
     assertThat(Registration.ofUnused(parse(DOOR), next).isRefused()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+"""
+closed: shut | closed: shut, removed: gone | transition removed from state open
+1: | 2: true~    1: | schema 2 of event opened
+events: | events:~  removed: { 1: {} } | schema 1 of event removed
+by: { | note: { type: string }~        by: { | schema 1 of event opened
+""")
+  void missingPartIsRefusedUnlessTheDefinitionIsAnOlderOne(
+      String before, String after, String part) {
+    var stored = parse(DOOR.replace(before, after.replace('~', '\n')));
+
+    var edit = Registration.ofUsed(stored, parse(DOOR), List.of(), () -> false);
+    var rollback = Registration.ofUsed(stored, parse(DOOR), List.of(), () -> true);
+
+    assertThat(edit.result()).isEqualTo(Registration.Result.INCOMPATIBLE);
+    assertThat(rollback.result()).isEqualTo(Registration.Result.SUBSET);
+    assertThat(List.of(edit.detail(), rollback.detail())).allMatch(text -> text.contains(part));
   }
 
   @Test

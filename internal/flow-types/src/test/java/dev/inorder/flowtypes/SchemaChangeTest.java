@@ -50,7 +50,8 @@ class SchemaChangeTest {
     return Registration.ofUsed(
             DefinitionTest.parse(type.formatted(before)),
             DefinitionTest.parse(type.formatted(after)),
-            List.of())
+            List.of(),
+            () -> true)
         .result();
   }
 }

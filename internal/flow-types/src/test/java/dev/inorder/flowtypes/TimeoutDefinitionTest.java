@@ -108,6 +108,14 @@ class TimeoutDefinitionTest {
   }
 
   @Test
+  void editThatOnlyLacksATimeoutIsRefused() {
+    var outcome = Registration.ofUsed(parse(ORDER), parse(UNTIMED), List.of(), () -> false);
+
+    assertThat(outcome.result()).isEqualTo(Registration.Result.INCOMPATIBLE);
+    assertThat(outcome.detail()).contains("(expired after 15m) is missing", "write after: off");
+  }
+
+  @Test
   void additionWithAMissingTimeoutIsRefused() {
     var outcome = change(ORDER, UNTIMED.replace("paid: done", "paid: done, lost: done"));
 
@@ -124,6 +132,6 @@ class TimeoutDefinitionTest {
   }
 
   private static Registration change(String stored, String next) {
-    return Registration.ofUsed(parse(stored), parse(next), List.of());
+    return Registration.ofUsed(parse(stored), parse(next), List.of(), () -> true);
   }
 }

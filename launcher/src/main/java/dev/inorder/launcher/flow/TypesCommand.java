@@ -42,7 +42,7 @@ public @Command(
       "validate [PATH...]  check files or folders; needs no running service",
       "register [PATH...]  validate, then register at the producer and its relay's consumer",
       "",
-      "Exit code 2 if a file is invalid, 1 if a service rejects an incompatible change."
+      "Exit code 2 if a file is invalid, 1 if a change is refused or does not take effect."
     },
     footer = {"", "Example: ./inorder types register flows/order.yaml"}) final class TypesCommand
     extends ClientCommand {
@@ -74,8 +74,17 @@ public @Command(
       description = "With list or show: the definitions that the consumer has for this source.")
   private Optional<String> source = Optional.empty();
 
+  @Option(
+      names = "--rollback",
+      description =
+          "With register: accept that an earlier definition leaves the stored one in force.")
+  private boolean isRollback;
+
   @Override
   public Integer call() {
+    if (isRollback && action != Action.REGISTER) {
+      throw wrongUse("--rollback is for register");
+    }
     if (source.isPresent() && action != Action.LIST && action != Action.SHOW) {
       throw wrongUse(
           "--source is for list and show: an upstream's definitions travel with its events");
@@ -172,6 +181,11 @@ public @Command(
     for (var type : files.types().values()) {
       var item = items.addObject().put("type", type.name());
       var outcome = register(type.name(), type.jsonToRegister(), "producer", servers.producer());
+      if (isSubset(outcome) && !isRollback) {
+        throw CommandFailed.refused(
+            "%s. It has events, so it allows only additions: put that back, and either stop appending it or give new flows a type with another name. To roll back a deployment, add --rollback"
+                .formatted(outcome.path("detail").asText()));
+      }
       item.set("producer", outcome);
       if (servers.feed().hasRelay()) {
         var definition = (isSubset(outcome) ? inForce(type) : type).json();

@@ -64,6 +64,7 @@ class TypeTimeoutsTest {
             writer,
             "types",
             "register",
+            "--rollback",
             file.toString(),
             "--producer=" + producer,
             "--consumer=" + consumer);

@@ -7,6 +7,7 @@ import dev.inorder.event.Word;
 import dev.inorder.types.internal.Durations;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +17,8 @@ import java.util.stream.Stream;
  */
 public record Registration(Result result, String detail) {
   private static final int NAMED_DIFFERENCES = 5;
+  private static final String REMOVAL_REMEDY =
+      "; put back what was removed (inorder types show %s prints the stored definition), and either stop appending it or give new flows a type with another name";
 
   /** What happens to the stored definition. */
   public enum Result implements Word {
@@ -23,7 +26,7 @@ public record Registration(Result result, String detail) {
     UPDATED,
     UNCHANGED,
 
-    /** The stored definition has all of this one and more, and is kept. */
+    /** The stored definition has all of this one and more, and is kept, as after a rollback. */
     SUBSET,
 
     INCOMPATIBLE,
@@ -57,11 +60,21 @@ public record Registration(Result result, String detail) {
   /**
    * Decides on a change to a type with events, all of which must stay valid. Timeouts have no
    * bearing on that, so they may change freely. But one that is left out is missing like any other
-   * part, because the file may be that of an old replica.
+   * part. A removal is refused, because it would not take effect.
    *
    * @param late the kinds that have events and get their first schema
    */
   public static Registration ofUsed(FlowType stored, FlowType next, List<Kind> late) {
+    return ofUsed(stored, next, late, () -> false);
+  }
+
+  /**
+   * The same for a definition that may be an earlier one.
+   *
+   * @param mayBeOlder asked if it only lacks something; the stored one is then kept
+   */
+  public static Registration ofUsed(
+      FlowType stored, FlowType next, List<Kind> late, BooleanSupplier mayBeOlder) {
     var lost =
         stored.rules().entrySet().stream()
             .filter(rule -> !next.keeps(rule.getKey(), stored))
@@ -75,7 +88,8 @@ public record Registration(Result result, String detail) {
     var remedy =
         lostTimeouts.isEmpty() ? "" : "; to remove a timeout, write after: off in its state";
     if (!(lost.isEmpty() && lostTimeouts.isEmpty())
-        && next.rules().keySet().stream().allMatch(rule -> stored.keeps(rule, next))) {
+        && next.rules().keySet().stream().allMatch(rule -> stored.keeps(rule, next))
+        && mayBeOlder.getAsBoolean()) {
       var more =
           lost.stream()
               .map(Map.Entry::getKey)
@@ -107,7 +121,12 @@ public record Registration(Result result, String detail) {
         : of(
             Result.INCOMPATIBLE,
             next,
-            "has events, so it allows only additions: " + differences + remedy);
+            "has events, so it allows only additions: "
+                + differences
+                + remedy
+                + (lost.stream().allMatch(rule -> next.rules().containsKey(rule.getKey()))
+                    ? ""
+                    : REMOVAL_REMEDY.formatted(next.name())));
   }
 
   private static String changedTimeouts(FlowType stored, FlowType next) {

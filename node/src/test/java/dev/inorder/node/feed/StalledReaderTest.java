@@ -118,7 +118,8 @@ class StalledReaderTest extends Network {
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
   void otherReplicasOfBothServicesGoOnWithTheReport() throws Exception {
     var orders = orders(Engine.POSTGRES);
-    var otherOrders = node("orders", orders.database()).start("");
+    var otherOrders =
+        node("orders", orders.database()).define("order", "").define("refund", "").start("");
     appendTo(orders, 600, i -> "W" + i, "");
     var mail = manualReader(Engine.POSTGRES).start(upstreams(orders.asUpstream(BEGINNING)));
     applyAndAwait(orders, mail, "W0");

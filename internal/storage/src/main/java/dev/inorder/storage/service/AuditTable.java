@@ -1,11 +1,15 @@
 package dev.inorder.storage.service;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.kit.database.Sha256;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
+import java.io.UncheckedIOException;
 import java.time.Instant;
+import java.util.List;
 
 /**
  * The table {@code audit}, which a service may have: everything that was done by hand, each entry
@@ -18,6 +22,10 @@ public final class AuditTable {
   private static final String ADD = "INSERT INTO audit (position, entry, digest) VALUES (?, ?, ?)";
 
   private static final String ENTRY = "SELECT entry FROM audit WHERE position = ?";
+  private static final String OF_ACT =
+      "SELECT entry FROM audit WHERE entry LIKE ? ORDER BY position";
+
+  private static final ObjectMapper JSON = new ObjectMapper();
 
   private AuditTable() {}
 
@@ -42,6 +50,19 @@ public final class AuditTable {
     return view.find(ENTRY, row -> row.text(1), position)
         .filter(entry -> entry.endsWith(members))
         .isPresent();
+  }
+
+  /** The subjects of one act's entries, oldest first. It reads the whole table. */
+  public static List<String> subjects(Snapshot view, String act) {
+    return view.list(OF_ACT, row -> subject(row.text(1)), "%\"act\":\"" + act + "\"%");
+  }
+
+  private static String subject(String entry) {
+    try {
+      return JSON.readTree(entry).path("subject").asText();
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private static ObjectNode json(Entry act) {
