@@ -75,7 +75,7 @@ record ConsumerEngine(
             new Subscriptions.Policy(
                 settings.webhookHosts(),
                 settings.kafka().isPresent(),
-                Optional.of(new WorkerRoleStore(database))),
+                Optional.of(new WorkerRoleStore(database, clock))),
             new SqlSenderLeases(database),
             Optional.of(new SqlActivity(database)));
       }

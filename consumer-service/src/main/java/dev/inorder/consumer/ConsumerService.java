@@ -138,6 +138,7 @@ public final class ConsumerService implements AutoCloseable {
     Optional<ReplicaHeartbeat> heartbeat = Optional.empty();
     try {
       pipelines.openAll(settings.sources(), settings.upstreams().all());
+      pipelines.permitOnly(settings.sources(), clock);
       FlowFiles.register(settings.flowTypes(), pipelines, kit.log()::warn);
       var subscriptions =
           new Subscriptions(
@@ -148,17 +149,9 @@ public final class ConsumerService implements AutoCloseable {
               first.engine::activityOf,
               runners::changed);
       startSubscriptions(pipelines, subscriptions, shared, hosting.workers());
-      if (first.isShared() && !settings.subscriptions().isEmpty()) {
+      if (first.isShared()) {
         heartbeat =
-            Optional.of(
-                new ReplicaHeartbeat(
-                    store,
-                    settings.subscriptions(),
-                    cause ->
-                        kit.log()
-                            .warn(
-                                "failed to tell the other replicas which kinds this one needs",
-                                cause)));
+            Optional.of(new ReplicaHeartbeat(subscriptions, settings.subscriptions(), kit.log()));
       }
       shared.subscriptions().complete(subscriptions);
       registerGauges(pipelines, shared);
@@ -243,7 +236,10 @@ public final class ConsumerService implements AutoCloseable {
     var runners = shared.runners();
     var topics = subscriptions.topics();
     SubscriptionFile.declare(
-        shared.settings().subscriptions(), shared.settings().subscriptionsOrigin(), subscriptions);
+        shared.settings().subscriptions(),
+        shared.settings().subscriptionsOrigin(),
+        subscriptions,
+        shared.kit().log());
     var telemetry = new SubscriptionTelemetry(shared.kit(), shared.clock(), subscriptions);
     var senders =
         new Senders(

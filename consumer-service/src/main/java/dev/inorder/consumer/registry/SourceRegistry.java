@@ -23,11 +23,14 @@ import dev.inorder.storage.SqlFailure;
 import dev.inorder.types.FlowType;
 import dev.inorder.types.FlowTypes;
 import dev.inorder.types.Registration;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -46,6 +49,7 @@ public final class SourceRegistry<P extends SourceRegistry.Pipeline>
   private final KnownSourceStore known;
   private final SubscriptionStore subscriptions;
   private final AdditionalSources<P> others;
+  private volatile Set<SourceId> removed = Set.of();
 
   /** The parts of one source that the registry uses. The wiring implements it. */
   public interface Pipeline extends AutoCloseable {
@@ -119,11 +123,43 @@ public final class SourceRegistry<P extends SourceRegistry.Pipeline>
   }
 
   /**
+   * Refuses the deliveries of sources that {@code CONSUMER_SOURCES} no longer lists. Without that
+   * variable, the first source is permitted.
+   */
+  public void permitOnly(List<SourceId> listed, InstantSource clock) {
+    var unlisted = new HashSet<>(new ListedSourceStore(first.database(), clock).declare(listed));
+    if (listed.isEmpty() && !unlisted.isEmpty()) {
+      first.origin().source().ifPresent(unlisted::remove);
+    }
+    removed = Set.copyOf(unlisted);
+  }
+
+  /**
+   * Checks that a relay may deliver to a pipeline.
+   *
+   * @throws RequestRejected if its source was removed
+   */
+  void requirePermitted(P pipeline) {
+    if (!removed.isEmpty()) {
+      pipeline.origin().source().ifPresent(this::requirePermitted);
+    }
+  }
+
+  private void requirePermitted(SourceId source) {
+    if (removed.contains(source)) {
+      throw SourceRoutes.unknown(
+          "source %s was removed from CONSUMER_SOURCES; list it there again to accept its events"
+              .formatted(source));
+    }
+  }
+
+  /**
    * Takes the events of a source from now on.
    *
-   * @throws RequestRejected if it cannot get a database
+   * @throws RequestRejected if it was removed, or cannot get a database
    */
   public void add(SourceId source) {
+    requirePermitted(source);
     try {
       add(source, others::open);
     } catch (DatabaseUnusable e) {

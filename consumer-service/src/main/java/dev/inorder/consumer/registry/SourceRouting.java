@@ -66,6 +66,9 @@ public record SourceRouting<P extends Pipeline>(SourceRegistry<P> pipelines) {
     var pipeline = pipelines.pipeline(request);
     try {
       var own = route.apply(pipeline);
+      if (own.role() == Role.RELAY) {
+        pipelines.requirePermitted(pipeline);
+      }
       if (request.isBoundToSource(own.role()) && pipeline.origin().hasAnonymousEvents()) {
         throw SourceRoutes.unknown(
             "the token is bound to a source, but this inbox has events that were delivered without one; if they are that source's, deliver once with an unbound token");

@@ -7,8 +7,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
 
-/** Tells the other replicas on PostgreSQL that this one still needs the kinds in its file. */
+/**
+ * Tells the other replicas on PostgreSQL that this one still needs the subscriptions and kinds in
+ * its file, and removes those that no replica needs.
+ */
 public final class ReplicaHeartbeat implements AutoCloseable {
   private static final Duration INTERVAL = Duration.ofSeconds(15);
 
@@ -16,13 +20,14 @@ public final class ReplicaHeartbeat implements AutoCloseable {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
   private final SubscriptionStore store;
+  private final List<Definition> file;
   private final Consumer<Throwable> failures;
   private final Loop loop;
 
-  public ReplicaHeartbeat(
-      SubscriptionStore store, List<Definition> file, Consumer<Throwable> failures) {
-    this.store = store;
-    this.failures = failures;
+  public ReplicaHeartbeat(Subscriptions subscriptions, List<Definition> file, Logger log) {
+    this.store = subscriptions.store();
+    this.file = file;
+    this.failures = cause -> log.warn("failed to compare the replicas' subscription files", cause);
     // Declaring the file was the first renewal.
     var isDue = new AtomicBoolean();
     this.loop =
@@ -30,7 +35,10 @@ public final class ReplicaHeartbeat implements AutoCloseable {
             "replica heartbeat",
             () -> {
               if (isDue.getAndSet(true)) {
-                store.renewKinds(file);
+                if (!file.isEmpty()) {
+                  store.renewKinds(file);
+                }
+                SubscriptionFile.follow(file, subscriptions, log);
               }
               return INTERVAL;
             },
@@ -49,7 +57,9 @@ public final class ReplicaHeartbeat implements AutoCloseable {
   private void leave() {
     loop.close();
     try {
-      store.leave();
+      if (!file.isEmpty()) {
+        store.leave();
+      }
     } catch (RuntimeException e) {
       failures.accept(e);
     }

@@ -3,13 +3,16 @@ package dev.inorder.consumer.subscription;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.DefinitionReader;
 import dev.inorder.consumer.subscription.definition.InvalidSubscription;
+import dev.inorder.consumer.subscription.definition.Removal;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
+import dev.inorder.consumer.subscription.definition.WorkerRoleStore;
 import dev.inorder.kit.service.Setting;
 import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.nodefile.ConfigValue;
 import java.util.List;
 import java.util.Set;
+import org.slf4j.Logger;
 
 /** A YAML or JSON file that maps names to definitions. */
 public final class SubscriptionFile {
@@ -84,18 +87,36 @@ public final class SubscriptionFile {
   }
 
   /**
-   * Creates or updates the file's subscriptions when the consumer starts.
+   * Creates or updates the file's subscriptions when the consumer starts, and pauses removed ones.
    *
    * @throws SettingsInvalid if one is refused; none has changed then
    */
   public static void declare(
-      List<Definition> definitions, Setting origin, Subscriptions subscriptions) {
+      List<Definition> definitions, Setting origin, Subscriptions subscriptions, Logger log) {
     try {
       if (!definitions.isEmpty()) {
         subscriptions.declare(definitions);
       }
     } catch (InvalidSubscription e) {
       throw origin.locator().apply(origin.name() + ": " + e.getMessage());
+    }
+    follow(definitions, subscriptions, log);
+    subscriptions.policy().sqlWorkers().ifPresent(WorkerRoleStore::followSubscriptions);
+  }
+
+  /** Pauses what no running replica's file has any more, and resumes what has returned. */
+  static void follow(List<Definition> own, Subscriptions subscriptions, Logger log) {
+    var changed = subscriptions.store().followFiles(own);
+    for (var each : changed) {
+      if (Removal.hasPaused(each)) {
+        log.info("subscription {} is back in its file, and continues", each.name());
+      } else {
+        log.warn("subscription {} is paused: {}", each.name(), Removal.REASON);
+      }
+    }
+    if (!changed.isEmpty()) {
+      subscriptions.changed().run();
+      subscriptions.policy().sqlWorkers().ifPresent(WorkerRoleStore::followSubscriptions);
     }
   }
 }

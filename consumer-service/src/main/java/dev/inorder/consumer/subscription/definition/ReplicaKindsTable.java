@@ -18,6 +18,9 @@ public final class ReplicaKindsTable {
   /** A replica's kinds outlast it by this long, in case it is only restarting. */
   private static final Duration GRACE = Duration.ofMinutes(5);
 
+  /** A replica that has not renewed for this long counts as stopped, which a renewal undoes. */
+  private static final Duration RUNNING_FOR = Duration.ofSeconds(45);
+
   private static final String NOW = "CAST(date_part('epoch', clock_timestamp()) * 1000 AS bigint)";
 
   /**
@@ -50,6 +53,9 @@ public final class ReplicaKindsTable {
       "UPDATE replica_kinds SET has_stopped = true, seen_at = " + NOW + " WHERE replica = ?";
   private static final String KINDS =
       "SELECT DISTINCT unnest(string_to_array(kinds, ' ')) FROM replica_kinds WHERE subscription = ? ORDER BY 1";
+  private static final String IS_RUNNING =
+      "SELECT 1 FROM replica_kinds WHERE subscription = ? AND NOT has_stopped AND seen_at + ? > %s LIMIT 1"
+          .formatted(NOW);
 
   private final String replica = UUID.randomUUID().toString();
 
@@ -69,6 +75,11 @@ public final class ReplicaKindsTable {
   /** The entries of all replicas under a key. */
   public static List<String> union(Snapshot view, String key) {
     return view.list(KINDS, row -> row.text(1), key);
+  }
+
+  /** Whether the file of a running replica has a subscription. */
+  static boolean isInAnyFile(Snapshot view, String name) {
+    return view.exists(IS_RUNNING, name, RUNNING_FOR.toMillis());
   }
 
   public void renew(Transaction tx, String key, Collection<String> entries) {

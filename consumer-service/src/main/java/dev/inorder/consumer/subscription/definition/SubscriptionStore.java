@@ -53,11 +53,11 @@ public final class SubscriptionStore {
   /** By name too, because the ID may have passed to a successor. */
   private static final String DELETE = "DELETE FROM subscription WHERE id = ? AND name = ?";
 
-  /** Any other pause replaces that by status 410, so that it outlasts a change of the webhook. */
+  /** Any other pause replaces those by status 410 and by a removal, which end by themselves. */
   private static final String PAUSE =
       """
       UPDATE subscription SET paused_at = CASE WHEN ?2 LIKE ?5 THEN coalesce(paused_at, ?1) ELSE ?1 END, paused_reason = ?2
-      WHERE id = ?3 AND (paused_at IS NULL OR (paused_reason LIKE ?4 || '%' AND ?2 <> ?4) OR (?2 LIKE ?5 AND paused_reason NOT LIKE ?5))\
+      WHERE id = ?3 AND (paused_at IS NULL OR paused_reason = ?6 OR (paused_reason LIKE ?4 || '%' AND ?2 <> ?4) OR (?2 LIKE ?5 AND paused_reason NOT LIKE ?5))\
       """;
 
   private static final String LAST_PAUSE =
@@ -211,6 +211,29 @@ public final class SubscriptionStore {
     });
   }
 
+  /**
+   * Pauses the subscriptions that have left the files of all running replicas, and resumes those
+   * that have returned.
+   *
+   * @return those subscriptions, as they were before
+   */
+  public List<Subscription> followFiles(List<Definition> own) {
+    if (database.read(view -> Removal.pending(view, list(view, ""), own)).isEmpty()) {
+      return List.of();
+    }
+    return database.write(tx -> {
+      var changed = Removal.pending(tx, list(tx, ""), own);
+      for (var each : changed) {
+        if (Removal.hasPaused(each)) {
+          resume(tx, each, new Signature("consumer-service", "it is back in its file"));
+        } else {
+          pause(tx, each, new Signature("consumer-service", Removal.REASON));
+        }
+      }
+      return changed;
+    });
+  }
+
   /** Notes on PostgreSQL that this replica has stopped. */
   public void leave() {
     database.writeReadCommitted(replicas::leave);
@@ -307,7 +330,8 @@ public final class SubscriptionStore {
             by.reason(),
             subscription.id(),
             Subscription.GONE,
-            Subscription.REBUILDING + "%");
+            Subscription.REBUILDING + "%",
+            Removal.REASON);
     return record(tx, What.PAUSE, subscription, by, rows);
   }
 
@@ -380,7 +404,7 @@ public final class SubscriptionStore {
   }
 
   /** The one with this name, or all if the name is empty. */
-  private static List<Subscription> list(Snapshot view, String name) {
+  static List<Subscription> list(Snapshot view, String name) {
     return view.list(LIST, SubscriptionStore::subscription, name);
   }
 

@@ -97,6 +97,8 @@ class ReplicaWebhookTest extends SubscriptionFixture {
     start(InstantSource.system());
 
     apply(logged("A", 1));
+    awaitStatus("mail", "/state", "paused");
+    act("mail/resume", "");
 
     awaitStatus("mail", "/state", "down");
     assertThat(status("mail").path("reason").asText())

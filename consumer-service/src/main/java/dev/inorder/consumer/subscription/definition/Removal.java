@@ -1,0 +1,35 @@
+package dev.inorder.consumer.subscription.definition;
+
+import dev.inorder.storage.Dialect;
+import dev.inorder.storage.Snapshot;
+import java.util.List;
+
+/**
+ * A subscription from a file is paused while the file of no running replica has it. It keeps its
+ * events, so a rollback loses none, and only an operator drops them.
+ */
+public final class Removal {
+  public static final String REASON =
+      "it was removed from its file, so its events wait; put it back, delete it,"
+          + " or keep it without a file by a PUT and then resume it";
+
+  private Removal() {}
+
+  public static boolean hasPaused(Subscription subscription) {
+    return subscription.pause().filter(pause -> pause.reason().equals(REASON)).isPresent();
+  }
+
+  /** The subscriptions to pause or to resume. Other pauses are left alone. */
+  static List<Subscription> pending(
+      Snapshot view, List<Subscription> stored, List<Definition> own) {
+    return stored.stream()
+        .filter(Subscription::isDeclared)
+        .filter(each -> isInFile(view, each.name(), own) ? hasPaused(each) : each.pause().isEmpty())
+        .toList();
+  }
+
+  private static boolean isInFile(Snapshot view, String name, List<Definition> own) {
+    return own.stream().anyMatch(each -> each.name().equals(name))
+        || (view.dialect() == Dialect.POSTGRES && ReplicaKindsTable.isInAnyFile(view, name));
+  }
+}
