@@ -8,18 +8,13 @@ import dev.inorder.kit.service.Settings;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.types.internal.Durations;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DurationsTest {
-  private final List<String> warnings = new ArrayList<>();
-
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -47,7 +42,6 @@ class DurationsTest {
 
     assertThat(period.map(Durations::format)).contains(meant);
     assertThat(Durations.parse(meant)).isEqualTo(period);
-    assertThat(warnings).isEmpty();
   }
 
   @ParameterizedTest
@@ -67,6 +61,7 @@ class DurationsTest {
           -1              | a positive period
           -30d            | a positive period
           1M              | minutes or months
+          6m              | 6min for minutes, or as 180d for as many months
           1 month         | 30d for a month
           P1M             | 30d for a month
           1y              | 365d for a year
@@ -88,14 +83,8 @@ class DurationsTest {
         .hasMessageEndingWith("off keeps every event");
   }
 
-  @Test
-  void minutesThatLookLikeMonthsGetAWarning() {
-    assertThat(retention("6m")).contains(Duration.ofMinutes(6));
-    assertThat(warnings).singleElement().asString().contains("6 minutes, not months");
-  }
-
   private Optional<Duration> retention(String typed) {
     return RetentionSetting.read(
-        new Settings(Map.of("PRODUCER_RETENTION", typed), warnings::add), "PRODUCER_RETENTION");
+        new Settings(Map.of("PRODUCER_RETENTION", typed)), "PRODUCER_RETENTION");
   }
 }

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 
 /** The variable that says how long events are kept. */
 public final class RetentionSetting {
+  /** These may mean months, and would then delete nearly every event. */
   private static final Pattern FEW_MINUTES = Pattern.compile("([1-9]|1[0-9]|2[0-4]|36)\\h*m");
 
   private RetentionSetting() {}
@@ -28,9 +29,9 @@ public final class RetentionSetting {
             .orElseThrow(
                 () -> setting.invalid(Durations.ruleFor(text) + "; off keeps every event"));
     if (FEW_MINUTES.matcher(text).matches()) {
-      setting.warn(
-          "is %d minutes, not months; write %1$dmin to silence this, or days for a longer period"
-              .formatted(period.toMinutes()));
+      throw setting.invalid(
+          "written as %dmin for minutes, or as %dd for as many months; off keeps every event"
+              .formatted(period.toMinutes(), 30 * period.toMinutes()));
     }
     return period;
   }
