@@ -12,6 +12,7 @@ import dev.inorder.producer.model.TypeFilter;
 import dev.inorder.producer.store.FeedRunTable;
 import dev.inorder.producer.store.FlowBaseTable;
 import dev.inorder.producer.store.FlowTable;
+import dev.inorder.producer.store.SqlVanishedEvents;
 import dev.inorder.storage.Row;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Sql;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Collects the events of one page from the outbox and its archive, within the page's limits. */
 public final class SqlFeedEvents {
@@ -75,6 +77,8 @@ public final class SqlFeedEvents {
 
   /** The rows of types that the reader no longer reads. It gets only the erasures among them. */
   private final List<FeedRow> ofPastTypes = new ArrayList<>();
+
+  private final List<FeedPage.Entry> vanished = new ArrayList<>();
 
   private long bytes;
 
@@ -134,7 +138,7 @@ public final class SqlFeedEvents {
             READ_AHEAD_BYTES / slots.size());
     var found = new TreeMap<Long, Optional<FeedRow>>();
     slots.forEach(slot -> found.put(slot.number(), Optional.ofNullable(rows.get(slot.position()))));
-    // A number without a row is a deleted event, and the reader gets its flow's base instead.
+    // For a deleted event, the reader gets its flow's base instead.
     if (rows.size() < found.lastKey() - after) {
       var bases = FlowBaseTable.inFeed(view, after, found.lastKey(), request.limit());
       bases.forEach(base -> found.put(base.number(), Optional.of(rowOf(base))));
@@ -143,6 +147,7 @@ public final class SqlFeedEvents {
       }
     }
     long last = after;
+    long absent = 0;
     for (var next = found.pollFirstEntry();
         next != null && !isFull();
         next = found.pollFirstEntry()) {
@@ -150,9 +155,25 @@ public final class SqlFeedEvents {
           .filter(row -> row.type().map(request::reads).orElse(true))
           .ifPresent(this::add);
       next.getValue().filter(row -> isPast(row.type())).ifPresent(ofPastTypes::add);
+      if (next.getValue().isEmpty() || next.getKey() > last + 1) {
+        absent = next.getValue().isEmpty() ? next.getKey() : next.getKey() - 1;
+      }
       last = next.getKey();
     }
+    if (absent > 0) {
+      addVanished(absent);
+    }
     return last;
+  }
+
+  /**
+   * Only a base proves a deletion. Without one for a number that the page passes over, the reader
+   * is told which flows must wait for an event.
+   */
+  private void addVanished(long number) {
+    SqlVanishedEvents.owners(view, number, FeedLimits.PAGE_EVENTS - taken.size()).stream()
+        .filter(owner -> request.reads(owner.type()))
+        .forEach(owner -> vanished.add(damaged(owner.flow(), owner.seq())));
   }
 
   /**
@@ -214,7 +235,7 @@ public final class SqlFeedEvents {
   }
 
   List<FeedPage.Entry> entries() {
-    return entries(taken);
+    return Stream.concat(entries(taken).stream(), vanished.stream()).toList();
   }
 
   private List<FeedPage.Entry> entries(List<FeedRow> rows) {
@@ -260,14 +281,12 @@ public final class SqlFeedEvents {
                 found -> new Owner(new FlowId(found.text(1)), found.text(2)),
                 row.history()))
         .filter(owner -> request.reads(owner.type))
-        .map(owner ->
-            new FeedPage.Entry(
-                owner.flow,
-                row.lowestSeq(body),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty()));
+        .map(owner -> damaged(owner.flow, row.lowestSeq(body)));
+  }
+
+  private static FeedPage.Entry damaged(FlowId flow, long seq) {
+    return new FeedPage.Entry(
+        flow, seq, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   private boolean isPast(Optional<String> type) {

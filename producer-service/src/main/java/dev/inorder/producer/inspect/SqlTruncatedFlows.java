@@ -1,5 +1,6 @@
 package dev.inorder.producer.inspect;
 
+import dev.inorder.producer.store.SqlVanishedEvents;
 import dev.inorder.storage.Database;
 import java.util.HashSet;
 import java.util.Map;
@@ -7,8 +8,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Finds flows whose last event was manually deleted from the outbox. No consumer can notice that,
- * because no later event shows a gap.
+ * Finds flows whose last event was manually deleted from the outbox. A consumer may not notice
+ * that, because no later event shows a gap.
  *
  * <p>Each call checks the next page of flows, so a scrape of the metrics has a bounded cost.
  */
@@ -22,14 +23,11 @@ public final class SqlTruncatedFlows {
    */
   private static final String CHECK =
       """
-      SELECT flow_id, CASE WHEN coalesce(
-        (SELECT 1 FROM outbox WHERE flow_id = flow.flow_id AND seq = flow.seq),
-        (SELECT 1 FROM flow_base WHERE flow_id = flow.flow_id AND seq >= flow.seq),
-        (SELECT 1 FROM typed_archive WHERE flow_id = flow.flow_id AND seq = flow.seq),
-        (SELECT 1 FROM archive WHERE flow_id = flow.flow_id LIMIT 1)
-      ) IS NULL THEN applied < seq OR (type IS NOT NULL AND EXISTS (SELECT 1 FROM reader)) ELSE false END
+      SELECT flow_id, CASE WHEN %s
+      THEN applied < seq OR (type IS NOT NULL AND EXISTS (SELECT 1 FROM reader)) ELSE false END
       FROM flow WHERE flow_id > ? ORDER BY flow_id LIMIT ?\
-      """;
+      """
+          .formatted(SqlVanishedEvents.IS_TRUNCATED);
 
   private final Database database;
   private final Consumer<String> news;

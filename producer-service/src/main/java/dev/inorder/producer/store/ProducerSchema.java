@@ -64,7 +64,8 @@ public final class ProducerSchema {
               "postgres/021-lean-append.sql",
               "postgres/022-read-flow.sql",
               "postgres/023-oldest-release.sql",
-              "postgres/024-no-holds.sql"),
+              "postgres/024-no-holds.sql",
+              "postgres/025-rewritten-tables.sql"),
           List.of(
               "flow_insert",
               "outbox_insert",
@@ -72,6 +73,7 @@ public final class ProducerSchema {
               "dispatch_wake",
               "epoch_stamp",
               "epoch_home",
+              "snapshot_require",
               "append_refuse",
               "canonical_sort_key",
               "canonical_json",

@@ -27,7 +27,7 @@ final class Continuity {
   private volatile Verified verified;
 
   /** The only database on which transactions may run. */
-  record Verified(Stamp stamp, Identity identity, List<String> indexes) {}
+  record Verified(Stamp stamp, Identity identity, List<String> indexes, RewriteCheck rewrites) {}
 
   Continuity(String name, Schema schema, OpenTransaction tx, Consumer<DatabaseEvent> events) {
     this.name = name;
@@ -37,7 +37,10 @@ final class Continuity {
     this.identity = Identity.read(tx.statements());
     this.verified =
         new Verified(
-            tx.stamp(), identity, tx.statements().list(INDEXES, row -> row.text(1), tables));
+            tx.stamp(),
+            identity,
+            tx.statements().list(INDEXES, row -> row.text(1), tables),
+            RewriteCheck.of(tx.statements(), tables));
   }
 
   Verified verified() {
@@ -85,8 +88,9 @@ final class Continuity {
       Sequences.catchUp(tx, schema);
     }
     hooks.forEach(hook -> hook.accept(tx));
+    var rewrites = RewriteCheck.of(tx, tables);
     open.commit();
-    verified = new Verified(stamp, identity, indexes);
+    verified = new Verified(stamp, identity, indexes, rewrites);
     if (isRestored) {
       events.accept(new DatabaseEvent.Restored(name, found.id()));
     }

@@ -30,6 +30,16 @@ public final class FrozenSchema implements FrozenDatabase {
       WHERE attrelid = to_regclass(quote_ident(current_schema()) || '.' || ?) AND attname = ?\
       """;
 
+  /** The tables that this transaction has read, and whose rows it may not have seen. */
+  private static final String REWRITTEN =
+      """
+      SELECT relname FROM pg_locks JOIN pg_class ON pg_class.oid = relation
+      WHERE pid = pg_backend_pid() AND relkind = 'r' AND relnamespace = to_regnamespace(quote_ident(current_schema())) AND %s\
+      """
+          .formatted(RewriteCheck.IS_REWRITTEN);
+
+  private static final String IN_FAILED_TRANSACTION = "25P02";
+
   /** Without a fetch size, the driver reads a whole result into memory. */
   private static final int FETCH_ROWS = 1_000;
 
@@ -92,7 +102,7 @@ public final class FrozenSchema implements FrozenDatabase {
       }
       largeColumns.forEach(this::limitFetchSize);
     } catch (SQLException | SqlFailure | DatabaseUnusable e) {
-      close();
+      connection.close();
       throw e;
     }
   }
@@ -146,12 +156,26 @@ public final class FrozenSchema implements FrozenDatabase {
     return PostgresUrl.name(url);
   }
 
+  /**
+   * Ends the transaction.
+   *
+   * @throws DatabaseUnusable if what was read does not count, because a table was rewritten
+   */
   @Override
   public void close() {
-    try {
-      connection.close();
+    try (connection;
+        var statement = connection.createStatement();
+        var rewritten = statement.executeQuery(REWRITTEN)) {
+      if (rewritten.next()) {
+        throw new DatabaseUnusable(
+            "the table %s of %s was rewritten while it was being read, as by pg_repack, so rows may have been overlooked; run the command again"
+                .formatted(rewritten.getString(1), name()));
+      }
     } catch (SQLException e) {
-      throw DatabaseUnusable.unreadable(name(), e);
+      // The query that ended the transaction has reported why.
+      if (!IN_FAILED_TRANSACTION.equals(e.getSQLState())) {
+        throw DatabaseUnusable.unreadable(name(), e);
+      }
     }
   }
 }

@@ -8,6 +8,7 @@ import dev.inorder.storage.SqlFailure;
 import dev.inorder.storage.Statements;
 import dev.inorder.storage.Statements.Call;
 import dev.inorder.storage.Transaction;
+import dev.inorder.storage.postgres.Continuity.Verified;
 import dev.inorder.storage.postgres.Identity.Stamp;
 import dev.inorder.storage.postgres.release.Replicas;
 import java.sql.Connection;
@@ -71,7 +72,7 @@ final class OpenTransaction implements AutoCloseable {
           .formatted(Dialect.GUARD_FAILED, PREPARE);
 
   private static final String COMMIT_AND_TELL_IF_EMPTY =
-      "SELECT pg_current_xact_id_if_assigned() IS NULL; COMMIT";
+      "SELECT pg_current_xact_id_if_assigned() IS NULL, (%s); COMMIT";
   private static final int STANDBY_TIMEOUT_MS = 10_000;
 
   private final Connection connection;
@@ -80,6 +81,7 @@ final class OpenTransaction implements AutoCloseable {
   private final Mode mode;
   private @Nullable Server server;
   private Optional<Stamp> expected = Optional.empty();
+  private Optional<RewriteCheck> rewrites = Optional.empty();
   private boolean isCommittingAtOnce;
   private boolean isCommitted;
 
@@ -147,6 +149,35 @@ final class OpenTransaction implements AutoCloseable {
     return pipeline;
   }
 
+  /**
+   * Runs work on the verified database. If the transaction has one snapshot, and a table was
+   * rewritten after it, neither the work's result nor its exception counts: this or the commit then
+   * fails with the {@link RewriteCheck}.
+   */
+  <T> T run(Verified database, Function<? super Transaction, T> work) {
+    // Otherwise each statement takes its snapshot once it has its locks.
+    if (mode == Mode.READ || mode == Mode.WRITE) {
+      rewrites = Optional.of(database.rewrites());
+    }
+    try {
+      return work.apply(expecting(database.stamp()));
+    } catch (SqlFailure | WrongDatabase e) {
+      throw e;
+    } catch (RuntimeException e) {
+      throw rewrites.filter(ignored -> hasBegun()).flatMap(this::failureOf).orElse(e);
+    }
+  }
+
+  /** Any other failure means that the work's own has already ended the transaction. */
+  private Optional<RuntimeException> failureOf(RewriteCheck check) {
+    try {
+      statements.defer(check.sql());
+      return Optional.empty();
+    } catch (SqlFailure e) {
+      return RewriteCheck.hasFailed(e) ? Optional.of(e) : Optional.empty();
+    }
+  }
+
   /** Begins, and returns statements that are each sent at once. */
   Statements statements() {
     server();
@@ -198,6 +229,7 @@ final class OpenTransaction implements AutoCloseable {
       if (hasStandby) {
         return commitWithStandby();
       }
+      rewrites.ifPresent(check -> pipeline.defer(check.sql()));
       pipeline.change("COMMIT");
       isCommitted = true;
       return false;
@@ -209,7 +241,8 @@ final class OpenTransaction implements AutoCloseable {
   }
 
   private boolean commitWithStandby() {
-    try (var commit = connection.prepareStatement(COMMIT_AND_TELL_IF_EMPTY + pipeline.comment)) {
+    var sql = COMMIT_AND_TELL_IF_EMPTY.formatted(rewrites.map(RewriteCheck::sql).orElse("NULL"));
+    try (var commit = connection.prepareStatement(sql + pipeline.comment)) {
       // Only a cancel request ends the backend's wait; closing the socket does not.
       int half = connection.getNetworkTimeout() / 2;
       new DriverApi(connection)

@@ -132,7 +132,7 @@ public final class PostgresDatabase implements Database {
 
     var tuning = Tuning.of(setup.schema());
     Continuity continuity;
-    try (var tx = new OpenTransaction(connection, Mode.READ, Optional.of(ready.home()))) {
+    try (var tx = new OpenTransaction(connection, Mode.READ_COMMITTED, Optional.of(ready.home()))) {
       tuning
           .fault(tx.statements())
           .ifPresent(fault -> {

@@ -6,6 +6,7 @@ import dev.inorder.storage.Dialect;
 import dev.inorder.storage.SqlFailure;
 import dev.inorder.storage.Transaction;
 import dev.inorder.storage.Transaction.RowsLocked;
+import dev.inorder.storage.postgres.Continuity.Verified;
 import dev.inorder.storage.postgres.Identity.Stamp;
 import dev.inorder.storage.postgres.OpenTransaction.Mode;
 import java.sql.Connection;
@@ -46,7 +47,7 @@ record Transactions(
         break;
       }
       try {
-        var done = pool.use(connection -> attempt(connection, mode, verified.stamp(), work));
+        var done = pool.use(connection -> attempt(connection, mode, verified, work));
         if (done.isPresent()) {
           return done.get();
         }
@@ -68,9 +69,9 @@ record Transactions(
   <T> Optional<Done<T>> tryOnce(Function<? super Transaction, T> work) {
     pool.requireNoRefusal();
     var mode = hadStandby.get() ? Mode.READ_COMMITTED : Mode.AT_ONCE;
-    var stamp = continuity.verified().stamp();
+    var verified = continuity.verified();
     try {
-      return pool.use(connection -> attempt(connection, mode, stamp, work));
+      return pool.use(connection -> attempt(connection, mode, verified, work));
     } catch (SqlFailure e) {
       if (String.valueOf(e.refusal().getMessage()).contains(Dialect.GUARD_FAILED) || mayPass(e)) {
         return Optional.empty();
@@ -82,7 +83,9 @@ record Transactions(
   /** After a timeout, the server may still be running the statement. */
   private static boolean mayPass(SqlFailure failure) {
     var state = SqlState.of(failure);
-    return state.isConflict() || (state.isOfTheServer() && !Diagnosis.isTimeout(failure));
+    return state.isConflict()
+        || RewriteCheck.hasFailed(failure)
+        || (state.isOfTheServer() && !Diagnosis.isTimeout(failure));
   }
 
   /**
@@ -103,10 +106,11 @@ record Transactions(
 
   /** Nothing if the connection leads to another database than the expected one. */
   private <T> Optional<Done<T>> attempt(
-      Connection connection, Mode mode, Stamp expected, Function<? super Transaction, T> work) {
+      Connection connection, Mode mode, Verified verified, Function<? super Transaction, T> work) {
+    var expected = verified.stamp();
     var tx = new OpenTransaction(connection, mode, Optional.of(home));
     try (tx) {
-      T result = work.apply(tx.expecting(expected));
+      T result = tx.run(verified, work);
       long start = System.nanoTime();
       boolean mayBeUnreplicated = tx.commit();
       hadStandby.set(tx.hasStandby());
@@ -142,7 +146,7 @@ record Transactions(
   }
 
   private static RuntimeException refusal(SqlFailure failure, SqlState state) {
-    if (state.isOfTheStatement()) {
+    if (state.isOfTheStatement() && !RewriteCheck.hasFailed(failure)) {
       return failure;
     }
     return state.isLocked()

@@ -37,8 +37,10 @@ record AppendStatement(String sql, List<String> parameters) {
       )\
       """;
 
+  /** An older snapshot may lack the rows of a rewritten table, which only the function checks. */
   private static final String ID_IS_NEW =
       """
+      AND current_setting('transaction_isolation') = 'read committed'
       AND (SELECT true FROM {schema}.outbox_log WHERE event_id = :event) IS NULL
       AND (SELECT true FROM {schema}.typed_archive WHERE event_id = :event) IS NULL\
       """;

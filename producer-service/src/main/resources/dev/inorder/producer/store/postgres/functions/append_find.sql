@@ -7,4 +7,7 @@ BEGIN
     SELECT live.seq, live.body FROM outbox_log AS live WHERE event_id = event
     UNION ALL SELECT old.seq, old.body FROM typed_archive AS old WHERE event_id = event
   ) AS recorded ON true;
+  IF current_setting('transaction_isolation') <> 'read committed' THEN
+    PERFORM snapshot_require('{flow_state, outbox_log, typed_archive}');
+  END IF;
 END $$;

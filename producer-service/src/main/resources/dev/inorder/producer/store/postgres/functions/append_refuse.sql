@@ -5,5 +5,6 @@ BEGIN
     -- To a snapshot from before an upgrade, a table that it rewrote looks empty. This makes that a serialization failure.
     PERFORM FROM identity FOR SHARE;
   END IF;
+  PERFORM snapshot_require('{flow_type, flow_type_event, flow_state, outbox_log, typed_archive, erasure, epoch}');
   RAISE USING ERRCODE = 'IN' || status, MESSAGE = message;
 END $$;

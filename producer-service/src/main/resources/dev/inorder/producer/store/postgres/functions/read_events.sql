@@ -1,8 +1,9 @@
 -- For applications: see docs/develop/append.md. The payload is cut out of the canonical text, because the JSON operators
 -- reject \u0000.
+-- It is volatile, because a stable function would use a snapshot from before it had its locks; see snapshot_require.
 CREATE OR REPLACE FUNCTION read_events(flow_id text, after_seq bigint DEFAULT 0)
 RETURNS TABLE (seq bigint, event_id text, kind text, schema integer, payload json)
-LANGUAGE plpgsql STABLE SECURITY DEFINER SET search_path FROM CURRENT SET enable_seqscan = off SET jit = off AS $$
+LANGUAGE plpgsql SECURITY DEFINER SET search_path FROM CURRENT SET enable_seqscan = off SET jit = off AS $$
 #variable_conflict use_variable
 DECLARE
   body pg_catalog.text COLLATE pg_catalog."C";
@@ -36,4 +37,5 @@ BEGIN
     END IF;
     RETURN NEXT;
   END LOOP;
+  PERFORM snapshot_require('{flow_state, outbox_log, typed_archive}');
 END $$;

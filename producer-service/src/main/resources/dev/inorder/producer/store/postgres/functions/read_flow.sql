@@ -1,6 +1,7 @@
 -- For applications: see docs/develop/append.md. The type gives a flow without events its state.
+-- It is volatile, because a stable function would use a snapshot from before it had its locks; see snapshot_require.
 CREATE OR REPLACE FUNCTION read_flow(flow_id text, type text) RETURNS TABLE (seq bigint, state text, legal text[])
-LANGUAGE plpgsql STABLE SECURITY DEFINER SET search_path FROM CURRENT SET enable_seqscan = off SET jit = off AS $$
+LANGUAGE plpgsql SECURITY DEFINER SET search_path FROM CURRENT SET enable_seqscan = off SET jit = off AS $$
 #variable_conflict use_variable
 DECLARE
   rules pg_catalog.jsonb;
@@ -23,5 +24,6 @@ BEGIN
     legal := ARRAY(SELECT type || '.' || name FROM jsonb_object_keys(nullif(rules -> 'states' -> state -> 'on', 'null')) AS name
       ORDER BY name COLLATE "C");
   END IF;
+  PERFORM snapshot_require('{flow_type, flow_state}');
   RETURN NEXT;
 END $$;
