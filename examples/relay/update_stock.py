@@ -35,6 +35,8 @@ with psycopg.connect(sys.argv[1]) as db:
                 db.rollback()  # Returns the whole batch; fail then backs off only this flow.
                 db.execute("SELECT inbox.fail('stock', %s, %s, %s)", [flow_id, seq, repr(error)])
                 break
+        else:
+            db.execute("SELECT inbox.done(%s)", [len(events)])
         db.commit()
         if not events:
             time.sleep(0.1)

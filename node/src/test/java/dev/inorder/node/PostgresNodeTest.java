@@ -1,5 +1,6 @@
 package dev.inorder.node;
 
+import static dev.inorder.fixtures.Takes.confirming;
 import static dev.inorder.node.RunningNode.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -142,7 +143,7 @@ class PostgresNodeTest {
   }
 
   private static void awaitTaken(int events) {
-    var take = "--command=SELECT event_id FROM inbox.take('take', 1000)";
+    var take = "--command=" + confirming("SELECT event_id FROM inbox.take('take', 1000)");
     var database = "--dbname=" + url("orders").substring("jdbc:".length());
     List<String> taken = new ArrayList<>();
     await()

@@ -68,7 +68,8 @@ public final class ConsumerSchema {
               "postgres/023-replay-control.sql",
               "postgres/024-topics.sql",
               "postgres/025-many-failures.sql",
-              "postgres/026-previous-release.sql"),
+              "postgres/026-previous-release.sql",
+              "postgres/027-confirmed-take.sql"),
           List.of(
               "position_raise",
               "position_refresh",
@@ -104,6 +105,7 @@ public final class ConsumerSchema {
               "subscribe",
               "take",
               "take_with_context",
+              "done",
               "replay_of",
               "peek",
               "fail"),

@@ -1,5 +1,6 @@
 package dev.inorder.node.feed;
 
+import static dev.inorder.fixtures.Takes.confirming;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.Engine;
@@ -24,7 +25,7 @@ import org.postgresql.PGNotification;
 @Tag("proof")
 class FastPathTest extends Network {
   private static final String POSTGRES = "dev.inorder.fixtures.PostgresServer#isInstalled";
-  private static final String TAKE = "SELECT event_id FROM inbox.take('stock')";
+  private static final String TAKE = confirming("SELECT event_id FROM inbox.take('stock')");
   private static final String WRITERS =
       """
       SELECT count(*) || ' rows by ' || count(DISTINCT xmin::text) FROM (

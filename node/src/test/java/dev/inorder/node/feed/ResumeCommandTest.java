@@ -83,7 +83,7 @@ class ResumeCommandTest extends Network {
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
   void replyWithAFixedEventIdIsNotRepeatedAfterARestore() throws Exception {
     var reply =
-        "SELECT outbox.append(flow_id, 'refund.paid', payload, event_id => md5(source || ' ' || event_id)) FROM inbox.take('reply')";
+        "SELECT inbox.done(count(outbox.append(flow_id, 'refund.paid', payload, event_id => md5(source || ' ' || event_id)))) FROM inbox.take('reply')";
     var orders = orders(Engine.SQLITE);
     var billing =
         node(Engine.POSTGRES, "billing")

@@ -1,5 +1,6 @@
 package dev.inorder.node.feed;
 
+import static dev.inorder.fixtures.Takes.confirming;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.fixtures.Engine;
@@ -36,7 +37,7 @@ class TakeFromUpstreamTest extends Network {
     try (var connection = DriverManager.getConnection(node.database().orElseThrow());
         var take =
             connection.prepareStatement(
-                "SELECT source, event_id, committed_at, traceparent, attempt FROM inbox.take_with_context('stock')")) {
+                confirming("SELECT source, event_id, committed_at, traceparent, attempt FROM inbox.take_with_context('stock')"))) {
       eventually(() -> {
         try (var row = take.executeQuery()) {
           assertThat(row.next()).isTrue();

@@ -1,5 +1,6 @@
 package dev.inorder.consumer.subscription.queue;
 
+import static dev.inorder.fixtures.Takes.confirming;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -68,9 +69,10 @@ abstract class TakeFixture extends SubscriptionFixture {
     return query(worker, "SELECT flow_id || seq FROM $.take('stock', %d)".formatted(limit));
   }
 
-  /** Runs a query in which {@code $} stands for the schema. */
+  /** Runs a query in which {@code $} stands for the schema, and confirms the rows that it takes. */
   List<String> query(Connection worker, String sql) throws SQLException {
-    return Tables.rows(worker, sql.replace("$", schema));
+    boolean takes = sql.contains("FROM $.take") && !sql.contains("$.done");
+    return Tables.rows(worker, (takes ? confirming(sql) : sql).replace("$", schema));
   }
 
   static void assertRaises(ThrowingCallable call, String state, String message) {

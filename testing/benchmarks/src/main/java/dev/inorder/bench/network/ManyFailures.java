@@ -30,7 +30,7 @@ final class ManyFailures {
   private static final String FAIL =
       "SELECT count(inbox.fail('stock', 'flow-' || i, 1, 'no stock for flow-' || i)) FROM generate_series(%d, %d) AS i";
   private static final String TAKE =
-      "SELECT count(*) FROM inbox.take('stock', %d)".formatted(BATCH);
+      "SELECT inbox.done(count(*)) FROM inbox.take('stock', %d)".formatted(BATCH);
   private static final String WRITTEN_HERE =
       "SELECT sum(n_tup_ins + n_tup_upd + n_tup_del) FROM pg_stat_xact_user_tables";
   private static final String STATISTICS =

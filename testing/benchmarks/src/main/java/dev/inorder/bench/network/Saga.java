@@ -142,7 +142,7 @@ final class Saga {
     try (var session = new Session(step.member.databaseUrl())) {
       while (!isDone) {
         if (session.number(
-                "SELECT count(outbox.append(flow_id, '%s', payload::text)) FROM inbox.take('saga', 100)"
+                "SELECT inbox.done(count(outbox.append(flow_id, '%s', payload::text))) FROM inbox.take('saga', 100)"
                     .formatted(step.appended))
             == 0) {
           FixedRate.sleep(0.02);

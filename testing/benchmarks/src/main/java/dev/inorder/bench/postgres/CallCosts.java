@@ -25,7 +25,19 @@ final class CallCosts implements AutoCloseable {
   private static final List<String> KINDS =
       List.of("step.reserved", "step.confirmed", "step.released");
   private static final String TAKE =
-      "SELECT flow_id, seq, * FROM inbox.take_with_context('peers', ?)";
+      """
+      WITH taken AS (SELECT * FROM inbox.take_with_context('peers', ?))
+      SELECT flow_id, seq, * FROM taken WHERE (SELECT inbox.done(count(*)) FROM taken) > 0\
+      """;
+
+  /** For a baseline from before 0.6. */
+  private static final String ADOPT_DONE =
+      """
+      DO $$ BEGIN IF to_regproc('inbox.done') IS NULL THEN
+      CREATE FUNCTION inbox.done(events double precision) RETURNS bigint LANGUAGE sql AS 'SELECT $1::bigint';
+      END IF; END $$\
+      """;
+
   private static final String LIBRARY_APPEND =
       "SELECT 'seq', outbox.append_validated(?, ?, ?, NULL, NULL, 1, NULL, ?)";
   private static final String SQL_APPEND = "SELECT 'seq', outbox.append(?, ?, ?)";
@@ -53,6 +65,7 @@ final class CallCosts implements AutoCloseable {
             new PeerContender(build, "node", new Databases(databases.producer(), List.of()))) {
       writer.advance(1, 1);
       awaitQueued(KINDS.size());
+      consumer.execute(ADOPT_DONE);
       consumer.numbers(TAKE, BATCH);
       payload = text("SELECT body::json ->> 'payload', 0 FROM outbox.outbox LIMIT 1");
       digest = text("SELECT digest, 0 FROM outbox.flow_type");

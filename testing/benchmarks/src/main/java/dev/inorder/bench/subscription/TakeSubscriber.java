@@ -14,7 +14,7 @@ final class TakeSubscriber extends Subscriber {
       """
       WITH taken AS (SELECT * FROM take('take', %d)),
       saved AS (INSERT INTO public.handled SELECT flow_id, seq, payload FROM taken)
-      SELECT flow_id || seq, seq FROM taken
+      SELECT flow_id || seq, seq FROM taken WHERE (SELECT done(count(*)) FROM taken) > 0
       """
           .formatted(BATCH);
 

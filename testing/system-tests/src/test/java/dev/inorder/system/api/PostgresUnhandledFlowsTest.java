@@ -1,5 +1,6 @@
 package dev.inorder.system.api;
 
+import static dev.inorder.fixtures.Takes.confirming;
 import static org.awaitility.Awaitility.await;
 
 import dev.inorder.fixtures.Engine;
@@ -26,7 +27,7 @@ class PostgresUnhandledFlowsTest extends UnhandledFlowsContract {
 
     await().until(() -> isAnyRow("SELECT 1 WHERE fail('stock', 'A', 1, 'out of stock')"));
     awaitJson(producer, "/overview?show=attention", "stock is failing (out of stock)");
-    await().until(() -> isAnyRow("SELECT * FROM take('stock', 1)"));
+    await().until(() -> isAnyRow(confirming("SELECT * FROM take('stock', 1)")));
     awaitAttention(producer);
 
     reserve(producer, "B", 3);

@@ -1,5 +1,6 @@
 package dev.inorder.system.command;
 
+import static dev.inorder.fixtures.Takes.confirming;
 import static dev.inorder.system.StackTest.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -115,7 +116,7 @@ class NodeCommandsIT {
 
       await()
           .until(
-              () -> sql(as("worker", owner), "SELECT source FROM inbox.take('ship')"),
+              () -> sql(as("worker", owner), confirming("SELECT source FROM inbox.take('ship')")),
               List.of("order-desk")::equals);
       assertThat(
               sql(
@@ -198,7 +199,7 @@ class NodeCommandsIT {
         .hasMessageContainingAll("the role worker may not take events", "inorder schema");
 
     start(owner).close();
-    assertThat(sql(as("worker", owner), "SELECT source FROM inbox.take('ship')")).isEmpty();
+    assertThat(sql(as("worker", owner), confirming("SELECT source FROM inbox.take('ship')"))).isEmpty();
   }
 
   private void write(String text) throws IOException {

@@ -1,5 +1,6 @@
 package dev.inorder.system.command;
 
+import static dev.inorder.fixtures.Takes.confirming;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -325,7 +326,7 @@ class SchemaCommandIT extends StackTest {
   }
 
   private static void awaitTaken(String database, String event) {
-    var take = "SELECT flow_id, seq FROM inbox.take('stock')";
+    var take = confirming("SELECT flow_id, seq FROM inbox.take('stock')");
     await().untilAsserted(() -> assertThat(psql(as("app", database), take)).isEqualTo(event));
   }
 

@@ -70,6 +70,7 @@ public final class SqlWorker {
 
   private void handle(Connection connection, String subscription, List<ReceivedEvent> batch)
       throws SQLException {
+    Jdbc.run(connection, "SELECT inbox.done(?)", batch.size());
     if (mode == Mode.CURSOR_FIRST) {
       connection.commit();
     }

@@ -1,5 +1,6 @@
 package dev.inorder.system.release;
 
+import static dev.inorder.fixtures.Takes.confirming;
 import static dev.inorder.system.StackTest.await;
 import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,7 +24,7 @@ final class Handled {
         SELECT CASE WHEN source = '%s' THEN '2nd-' ELSE '' END || split_part(flow_id, ':', 2), seq FROM inbox.take('%s')
         """
             .formatted(Release.SECOND_SOURCE, subscription);
-    return Release.rows(url, take);
+    return Release.rows(url, confirming(take));
   }
 
   /** Takes until it has these events, and then finds no others. */

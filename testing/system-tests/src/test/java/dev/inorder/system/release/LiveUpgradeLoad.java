@@ -1,5 +1,6 @@
 package dev.inorder.system.release;
 
+import static dev.inorder.fixtures.Takes.confirming;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -28,7 +29,7 @@ final class LiveUpgradeLoad implements AutoCloseable {
       FROM unnest('{plain,with-id,after-read,snapshot,worker,second-worker}'::text[]) AS name
       """;
   private static final String TAKE =
-      "INSERT INTO public.handled (flow_id, seq) SELECT flow_id, seq FROM inbox.take('stock', 50)";
+      confirming("INSERT INTO public.handled (flow_id, seq) SELECT flow_id, seq FROM inbox.take('stock', 50) RETURNING 1");
   private static final String WORK = "SELECT pg_sleep(0.02)";
 
   private final String url;
@@ -43,6 +44,7 @@ final class LiveUpgradeLoad implements AutoCloseable {
     this.url = url;
     this.pause = pause;
     ReleasedData.execute(url, TABLES);
+    ReleasedData.execute(url, Takes.ADOPT_DONE);
     var committed = Connection.TRANSACTION_READ_COMMITTED;
     start(committed, append("plain", ""), WORK);
     start(committed, WORK, append("with-id", ", event_id => gen_random_uuid()::text"));

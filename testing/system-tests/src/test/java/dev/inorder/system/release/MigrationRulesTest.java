@@ -52,7 +52,9 @@ class MigrationRulesTest {
               "Only untimed_digest changes, to the NULL that 0.5 expects. See RollbackIT.",
           "rows purged_queue.*",
               "Its rows become queues, which 0.5 examines too. See PostgresLostSubscriptionTest.",
-          "rows subscription_feed.*", "These are the same rows.");
+          "rows subscription_feed.*", "These are the same rows.",
+          "trigger subscription_cursor.subscription_guard",
+              "It passes the libraries of 0.5, and workers that call done. See RollbackIT.");
 
   /** What a migration drops because the latest release no longer uses it. */
   private static final Set<String> UNUSED =

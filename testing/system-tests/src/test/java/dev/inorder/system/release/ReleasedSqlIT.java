@@ -1,5 +1,6 @@
 package dev.inorder.system.release;
 
+import static dev.inorder.fixtures.Takes.confirming;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -208,7 +209,7 @@ class ReleasedSqlIT extends StackTest {
         SELECT source, flow_id, seq, kind, schema, payload FROM inbox.take(subscription => 'lines', max_events => 2)
         """;
     List<String> taken = new ArrayList<>();
-    await().until(() -> taken.addAll(Release.rows(app, take)) && taken.size() >= 4);
+    await().until(() -> taken.addAll(Release.rows(app, confirming(take))) && taken.size() >= 4);
     assertThat(taken)
         .containsExactly(
             source + " s 1 log.text 1 {\"a\":1.50}",

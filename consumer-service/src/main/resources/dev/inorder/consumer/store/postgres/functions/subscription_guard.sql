@@ -1,28 +1,42 @@
--- A library's worker keeps its handlers from committing with a cursor that fails at commit (decision 0056). This refuses the
--- commit if CLOSE ALL has removed that cursor. The worker turns inorder.guard on before take, and off before its own commit.
+-- Refuses the commit of a transaction that has taken events, until they are confirmed (decision 0066). A worker in SQL calls
+-- done. A library's worker turns inorder.guard on before take, and off before its own commit. Meanwhile it holds a cursor that
+-- fails at commit with its own message (decision 0056).
 CREATE OR REPLACE FUNCTION subscription_guard() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER SET search_path FROM CURRENT AS $$
 DECLARE
+  renewal pg_catalog.text;
   -- How often the trigger was queued again during this statement of the client.
   renewals integer;
+  callers pg_catalog.text;
 BEGIN
-  IF current_setting('inorder.guard') = 'off' THEN
+  -- After RESET ALL the counts are empty, and only a library's word remains.
+  IF current_setting('inorder.taken') = coalesce(current_setting('inorder.done', true), '') AND (CASE current_setting('inorder.guard', true)
+    WHEN 'on' THEN false WHEN 'off' THEN true ELSE current_setting('inorder.taken') <> '' END) THEN
     RETURN NULL;
-  ELSIF NOT EXISTS (SELECT FROM pg_cursors WHERE name = 'inorder_guard') THEN
+  ELSIF current_setting('inorder.guarded_flow') NOT IN ('', NEW.flow_id) THEN
+    -- A later run is queued.
+    RETURN NULL;
+  END IF;
+
+  -- SET CONSTRAINTS may have run this early. It has not if there is no calling function, and the client's statement lacks that
+  -- word. Otherwise a commit shows by running triggers until none is left.
+  GET DIAGNOSTICS callers = PG_CONTEXT;
+  renewal := chr(9) || statement_timestamp() || chr(9);
+  renewals := CASE WHEN starts_with(NEW.flow_id, renewal) THEN split_part(NEW.flow_id, chr(9), 3)::integer ELSE 0 END;
+  IF renewals < 1000 AND (strpos(callers, chr(10)) > 0 OR current_query() COLLATE "C" ILIKE '%constraints%') THEN
+    -- One row, which is deleted at once, makes it run again at commit. No flow ID has a tab.
+    renewal := set_config('inorder.guarded_flow', renewal || renewals + 1, true);
+    SET CONSTRAINTS subscription_guard DEFERRED;
+    INSERT INTO subscription_cursor (subscription, flow_id, seq) VALUES (NEW.subscription, renewal, txid_current());
+    DELETE FROM subscription_cursor WHERE subscription = NEW.subscription AND flow_id = renewal AND seq = txid_current();
+    RETURN NULL;
+  ELSIF EXISTS (SELECT FROM pg_cursors WHERE name = 'inorder_guard') THEN
+    EXECUTE 'MOVE inorder_guard';
+  ELSIF current_setting('inorder.guard', true) = 'on' THEN
     RAISE 'Only Inorder may commit. Return from the handler instead, and do not run CLOSE ALL'
     USING ERRCODE = 'invalid_transaction_termination';
   END IF;
-  -- SET CONSTRAINTS may have run this early, so one row, which is deleted at once, makes it run again at commit.
-  renewals := CASE current_setting('inorder.guard_statement', true) WHEN statement_timestamp()::text
-    THEN current_setting('inorder.guard_renewals')::integer ELSE 0 END;
-  IF renewals = 1000 THEN
-    -- This is a commit, which runs triggers until none is left. Reading the cursor raises the worker's own error.
-    EXECUTE 'MOVE inorder_guard';
-  ELSIF renewals = 0 OR NEW.flow_id = '' THEN
-    PERFORM set_config('inorder.guard', 'on', true), set_config('inorder.guard_statement', statement_timestamp()::text, true),
-      set_config('inorder.guard_renewals', (renewals + 1)::text, true);
-    SET CONSTRAINTS subscription_guard DEFERRED;
-    INSERT INTO subscription_cursor (subscription, flow_id, seq) VALUES (NEW.subscription, '', txid_current());
-    DELETE FROM subscription_cursor WHERE subscription = NEW.subscription AND flow_id = '' AND seq = txid_current();
-  END IF;
-  RETURN NULL;
+  RAISE 'this transaction took % events and confirmed %, so it is rolled back. Handle every row of take, and call done(number of rows) before you commit',
+    coalesce(nullif(current_setting('inorder.taken'), ''), 'some'), concat('0', current_setting('inorder.done', true))::bigint
+  USING ERRCODE = 'invalid_transaction_termination',
+    HINT = 'Turn autocommit off. A LIMIT, a WHERE, a join or fetching one row hides events; to get fewer, pass max_events to take. To only look, use peek.';
 END $$;

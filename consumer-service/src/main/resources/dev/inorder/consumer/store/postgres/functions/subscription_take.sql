@@ -132,6 +132,9 @@ BEGIN
       DELETE FROM subscription_cursor WHERE ctid = ANY (ARRAY(
         SELECT (SELECT ctid FROM subscription_cursor WHERE subscription = own AND flow_id = flow ORDER BY seq DESC LIMIT 1)
         FROM unnest(flows) AS flow));
+      -- The first flow's cursor queues subscription_guard.
+      setting := set_config('inorder.guarded_flow', flows[1], true) || set_config('inorder.taken',
+        (concat('0', current_setting('inorder.taken', true))::bigint + cardinality(addresses))::text, true);
       INSERT INTO subscription_cursor (subscription, flow_id, seq) SELECT own, unnest(flows), unnest(last_seqs);
       -- Few flows still have rows: later ones, or taken ones that the consumer has moved to another address meanwhile.
       PERFORM subscription_handled(own, flow, first, last, retried IS NOT NULL)
@@ -153,6 +156,10 @@ BEGIN
   IF contexts IS NOT NULL THEN
     setting := set_config('inorder.context', contexts::text, true)
       || set_config('inorder.replays', coalesce(array_to_string(replays, ''), ''), true);
+    -- A library's worker confirms its batch by turning the guard off. That does not cover a further take by a handler.
+    IF current_setting('inorder.guard', true) = 'on' AND current_setting('inorder.taken')::bigint * 3 = cardinality(contexts) THEN
+      setting := set_config('inorder.done', current_setting('inorder.taken'), true);
+    END IF;
   ELSIF damage IS NOT NULL THEN
     RAISE USING MESSAGE = damage, ERRCODE = 'data_corrupted';
   END IF;
