@@ -11,7 +11,9 @@ import { warnOnce } from './warnings.js';
 
 // A commit evaluates this cursor and fails, so only a commit that closes it first can mark events as handled.
 // Closing it fails if the work has rolled back or swallowed an SQL error.
-const GUARD = switchGuard(`DECLARE inorder_guard CURSOR WITH HOLD FOR SELECT ${failure(RULE)}`, 'on');
+const GUARD = `DECLARE inorder_guard CURSOR WITH HOLD FOR SELECT ${failure(RULE)}`;
+/** Closing this one also confirms the events of the transaction's first take. */
+export const WORKER_GUARD = switchGuard(GUARD, 'on');
 const CLOSE = switchGuard('CLOSE inorder_guard', 'off');
 const FLUSH = 'SELECT 1';
 const CAUGHT = 'An SQL error was caught or not awaited, or the transaction was ended; use a savepoint, and no COMMIT or CLOSE ALL';
@@ -27,18 +29,18 @@ export function failure(message: string): string {
 }
 
 /** Returns an adapter whose transactions commit only when their work resolves, and otherwise throw. */
-export function guarded<Db>(root: Pool | Orm): Adapter<Db> {
+export function guarded<Db>(root: Pool | Orm, guard = GUARD): Adapter<Db> {
   const { orm } = root instanceof Adapter ? root as Adapter<Db> : new Adapter<Db>(adapterOf(root));
   if (!(root instanceof Adapter)) followRoot(adapterOf(root).builders());
   const adapter: Adapter<Db> = new Adapter({
     query: (db, sql, values) => orm.query(db, sql, values),
     reset: db => orm.reset?.(db),
     async transaction(work) {
-      if ('totalCount' in root) return transaction(root, db => work(db as Db));
+      if ('totalCount' in root) return inTransaction(root, db => work(db as Db), `BEGIN; ${guard}`);
       let isClosed = false;
       await outsideHandler(() => orm.transaction(async db => {
         const run = (sql: string): Promise<unknown> => select(adapter.join(db), sql).catch(explain);
-        await run(GUARD);
+        await run(guard);
         const watch: Watch = { activity: currentActivity(), flush: () => run(FLUSH) };
         const watchedWork = (view: Db): Promise<void> => {
           watches.set(Object(view), watch);
@@ -68,6 +70,10 @@ export async function transaction<T>(
     throw new TypeError("transaction needs a pg.Pool. Pass a handler's db or the tx of an ORM's own transaction straight to append");
   }
   if (isolation && !/^[a-z ]+$/i.test(isolation)) throw new TypeError('The isolation level must be like serializable');
+  return inTransaction(pool, work, `BEGIN ${isolation ? `ISOLATION LEVEL ${isolation}` : ''}; ${GUARD}`);
+}
+
+async function inTransaction<T>(pool: Pool, work: (db: PoolClient) => Promise<T>, begin: string): Promise<T> {
   const client = await pool.connect();
   let isBroken = false;
   // Without a listener, a lost connection would end the process. The next query reports it.
@@ -75,7 +81,7 @@ export async function transaction<T>(
   client.on('error', broken);
   const { db, watch, end } = fenced(client);
   try {
-    await client.query(`BEGIN ${isolation ? `ISOLATION LEVEL ${isolation}` : ''}; ${GUARD}`);
+    await client.query(begin);
     const result = await Promise.resolve(db).then(work).then(value => assertFinished(db).then(() => value))
       .finally(() => appended.get(db)).finally(end);
     watch.onLate ??= logLate;

@@ -8,7 +8,7 @@ import { codeOf, describe, translated, withStackTrace } from './errors.js';
 import { received, type Event } from './events.js';
 import { Handlers, logToConsole } from './handlers.js';
 import { leased } from './lease.js';
-import { guarded, quoted } from './transaction.js';
+import { guarded, quoted, WORKER_GUARD } from './transaction.js';
 import { appended } from './unawaited.js';
 
 export interface WorkerOptions {
@@ -65,7 +65,7 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
     if (!database || ['connect', 'transaction', '$transaction', 'begin'].some(method => method in Object(database))) {
       throw new TypeError('Pass a PostgreSQL URL, or the settings of a pg.Client. An ORM goes in the option orm');
     }
-    this.#orm = orm && guarded(orm);
+    this.#orm = orm && guarded(orm, WORKER_GUARD);
     this.#config = { ...TIMEOUTS, ...(typeof database === 'string' ? { connectionString: database } : database) };
     const given = Object.entries(options).filter(([, value]) => value !== undefined);
     this.#options = { ...DEFAULTS, ...Object.fromEntries(given) };
@@ -231,7 +231,7 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
 
   /** Adds what it takes to `events`, so that the caller knows them after a failure too. */
   async #handleTaken(pool: Pool, take: string, values: string[], events: Event[]): Promise<void> {
-    const adapter = this.#orm ?? guarded<TransactionOf<Source>>(pool);
+    const adapter = this.#orm ?? guarded<TransactionOf<Source>>(pool, WORKER_GUARD);
     const sql = `WITH event AS (${take}) SELECT to_json(event)::text AS row, payload::text AS json FROM event`;
     const hasAppended = await this.#transaction(adapter, async db => {
       for (const [row = '', json = ''] of await select(adapter.join(db), sql, values)) events.push(received(JSON.parse(row), json));

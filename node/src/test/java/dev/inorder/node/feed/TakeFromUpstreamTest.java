@@ -37,7 +37,8 @@ class TakeFromUpstreamTest extends Network {
     try (var connection = DriverManager.getConnection(node.database().orElseThrow());
         var take =
             connection.prepareStatement(
-                confirming("SELECT source, event_id, committed_at, traceparent, attempt FROM inbox.take_with_context('stock')"))) {
+                confirming(
+                    "SELECT source, event_id, committed_at, traceparent, attempt FROM inbox.take_with_context('stock')"))) {
       eventually(() -> {
         try (var row = take.executeQuery()) {
           assertThat(row.next()).isTrue();

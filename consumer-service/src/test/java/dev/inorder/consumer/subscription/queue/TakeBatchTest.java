@@ -28,7 +28,7 @@ class TakeBatchTest extends TakeFixture {
         owner.rollback();
         query(owner, "SELECT set_config('track_functions', 'all', true)");
         var counts =
-            "SELECT funcname || calls FROM pg_stat_xact_user_functions WHERE funcname !~ 'take|now' AND calls > 0 ORDER BY 1";
+            "SELECT funcname || calls FROM pg_stat_xact_user_functions WHERE funcname !~ 'take|now|done' AND calls > 0 ORDER BY 1";
         var before = query(owner, counts);
         assertThat(take(owner, 10)).containsExactly("A1", "A2", "B1", "C1");
         assertThat(query(owner, counts)).isEqualTo(before);

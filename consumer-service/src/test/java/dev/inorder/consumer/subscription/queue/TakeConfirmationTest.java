@@ -55,7 +55,10 @@ class TakeConfirmationTest extends TakeFixture {
   @ValueSource(strings = {"simple", "extended"})
   void autocommitFailsAndKeepsItsEvents(String protocol) throws SQLException {
     consumer.stop();
-    settings.merge("CONSUMER_DB", "", (url, _) -> url.replace("?", "?preferQueryMode=%s&".formatted(protocol)));
+    settings.merge(
+        "CONSUMER_DB",
+        "",
+        (url, _) -> url.replace("?", "?preferQueryMode=%s&".formatted(protocol)));
     var worker = worker();
     worker.setAutoCommit(true);
 

@@ -199,7 +199,8 @@ class NodeCommandsIT {
         .hasMessageContainingAll("the role worker may not take events", "inorder schema");
 
     start(owner).close();
-    assertThat(sql(as("worker", owner), confirming("SELECT source FROM inbox.take('ship')"))).isEmpty();
+    assertThat(sql(as("worker", owner), confirming("SELECT source FROM inbox.take('ship')")))
+        .isEmpty();
   }
 
   private void write(String text) throws IOException {

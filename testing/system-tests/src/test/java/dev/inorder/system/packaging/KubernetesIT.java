@@ -154,7 +154,8 @@ class KubernetesIT {
     var consumer = client(replicas.getLast(), 8082, ADMIN_TOKEN);
     await().until(() -> consumer.get("/subscriptions/payments").body().path("lag").asInt() == 1);
 
-    var reply = "SELECT inbox.done(count(outbox.append('payment:1', 'payment.received'))) FROM inbox.take('payments')";
+    var reply =
+        "SELECT inbox.done(count(outbox.append('payment:1', 'payment.received'))) FROM inbox.take('payments')";
     assertThat(run("docker", "exec", database, "psql", "-U", "postgres", "-Atc", reply))
         .isEqualTo("1");
     var orderConsumer = client(orders, 8082, ADMIN_TOKEN);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.inorder.system.handlers.Jdbc;
+import dev.inorder.fixtures.Takes;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -29,7 +30,8 @@ final class LiveUpgradeLoad implements AutoCloseable {
       FROM unnest('{plain,with-id,after-read,snapshot,worker,second-worker}'::text[]) AS name
       """;
   private static final String TAKE =
-      confirming("INSERT INTO public.handled (flow_id, seq) SELECT flow_id, seq FROM inbox.take('stock', 50) RETURNING 1");
+      confirming(
+          "INSERT INTO public.handled (flow_id, seq) SELECT flow_id, seq FROM inbox.take('stock', 50) RETURNING 1");
   private static final String WORK = "SELECT pg_sleep(0.02)";
 
   private final String url;
