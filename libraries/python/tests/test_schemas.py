@@ -51,7 +51,7 @@ def test_append_and_the_producer_agree_on_every_case(db, name):
 def test_invalid_payload_is_named_and_its_transaction_cannot_commit(url, db, name):
     register(name, '{"paid":{"1":{"properties":{"total":{"minimum":0}}}}}')
     with psycopg.connect(url) as own:
-        with pytest.raises(inorder.InvalidRequest, match=r"/payload/total: -1\.5 is less than"):
+        with pytest.raises(inorder.InvalidRequest, match=r"/payload/total: violates minimum: 0"):
             inorder.append(own, name, f"{name}.paid", {"total": -1.5})
         with pytest.raises(psycopg.Error, match="cannot commit"):
             own.commit()

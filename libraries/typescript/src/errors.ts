@@ -51,7 +51,8 @@ const REMEDIES: Record<string, string> = {
 /** Gives an error of one of Inorder's SQL functions its type or its remedy. */
 export function translated(cause: unknown): unknown {
   const { code = '', message } = unwrapped(cause);
-  if (/^IN\d{3}$/.test(code)) return new (REFUSALS[code.slice(2)] ?? Refused)(message, { cause });
+  // An ORM's error has the statement's parameters, and with them the payload.
+  if (/^IN\d{3}$/.test(code)) return new (REFUSALS[code.slice(2)] ?? Refused)(message, { cause: Object.assign(new Error(message), { code }) });
   return REMEDIES[code] ? new InorderError(`${message}. ${REMEDIES[code]}`, { cause }) : cause;
 }
 

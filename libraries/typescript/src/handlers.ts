@@ -2,6 +2,7 @@ import { types } from 'node:util';
 import { asHandler } from './drivers.js';
 import { AWAIT } from './errors.js';
 import type { Event, ReadOptions } from './events.js';
+import { parsed, withoutValues } from './invalid.js';
 import { decode } from './json.js';
 import { handling, traced } from './tracing.js';
 import { assertFinished, watches } from './unawaited.js';
@@ -15,11 +16,9 @@ export interface HandlerOptions<Payload> extends ReadOptions {
   external?: boolean;
   /** Validates the payload and gives it its type, like the `parse` of a Zod schema. */
   parse?: (payload: unknown) => Payload | Promise<Payload>;
-  /** The versions of the payload's schema that the handler gets. Default: those that no other handler of its kind names. */
-  schema?: number | number[];
+  /** The versions of the payload that the handler reads, or `'*'` for all. Default: 1. An event that fits no handler fails. */
+  schema?: number | number[] | '*';
 }
-
-const ANY_VERSION = 0;
 
 export function logToConsole(message: string, ...error: [unknown?]): void {
   console.error('%s', message, ...error);
@@ -34,7 +33,7 @@ export class Handlers<Db> {
   /** The handler that has got each event. */
   readonly #callees = new WeakMap<Event, object>();
   /** The handlers by kind, and then by version. */
-  protected readonly routes = new Map<string, Map<number, Handler<Record<string, unknown>, Db>>>();
+  protected readonly routes = new Map<string, Map<number | '*', Handler<Record<string, unknown>, Db>>>();
   protected isExternal = false;
   protected isRunning = false;
   protected hasSubscribed = false;
@@ -52,16 +51,17 @@ export class Handlers<Db> {
   ): this {
     const { external, parse, schema } = options;
     if (parse && typeof parse !== 'function') throw new TypeError('parse must be a function, such as schema.parse');
-    const versions = [schema ?? ANY_VERSION].flat();
-    if (schema != null && (versions.length === 0 || !versions.every(version => Number.isInteger(version) && version > 0))) {
-      throw new TypeError('schema must be a version from 1, or a list of them. To validate the payload, pass parse');
+    const versions = [schema ?? 1].flat();
+    if (schema !== '*' && (versions.length === 0 || !versions.every(version => Number.isInteger(version) && Number(version) > 0))) {
+      throw new TypeError("schema must be a version from 1, a list of them, or '*'. To validate the payload, pass parse");
     }
     for (const kind of [kinds].flat()) {
       if (!/^(\*|[\w.@-]+(\.\*)?)$/.test(kind)) throw new TypeError(`${kind} must be like order.placed, order.* or *`);
       if (this.hasSubscribed) throw new TypeError(`The handler for ${kind} must be added before subscribe()`);
       const route = this.routes.get(kind) ?? new Map();
       if (typeof handler !== 'function' || this.isRunning || versions.some(version => route.has(version))) {
-        throw new TypeError(`${kind} needs one handler per version, which is the second argument and is added before the start`);
+        throw new TypeError(`${kind} needs one handler per version, which is the second argument and is added before the start. `
+          + 'One without schema has version 1');
       }
       for (const version of versions) route.set(version, this.#prepared(handler, options));
       this.routes.set(kind, route);
@@ -76,10 +76,11 @@ export class Handlers<Db> {
     const patterns = [event.kind, ...parts.map((_, end) => [...parts.slice(0, end), '*'].join('.')).reverse()];
     // A version that nobody expects must not end at the empty handler of a wider kind.
     const route = patterns.map(pattern => this.routes.get(pattern)).find(Boolean);
-    const handler = route?.get(event.schema) ?? route?.get(ANY_VERSION);
+    const handler = route?.get(event.schema) ?? route?.get('*');
     if (!handler) {
       const missing = route
-        ? `version ${event.schema} of ${event.kind}; add one with { schema: ${event.schema} }`
+        ? `version ${event.schema} of ${event.kind}, only for ${[...route.keys()].join(', ')}. `
+          + `Add one with { schema: ${event.schema} }, list the versions that a handler reads, or pass { schema: '*' } for all`
         : `${event.kind}, only for ${[...this.routes.keys()].join(', ')}`;
       throw new Error(`Subscription ${this.subscription} has no handler for ${missing}`);
     }
@@ -100,23 +101,22 @@ export class Handlers<Db> {
   }
 
   #prepared<Payload>(
-    handler: Handler<Payload, Db>, { external, parse, schema, bigint }: HandlerOptions<Payload>,
+    handler: Handler<Payload, Db>, { external, parse, bigint }: HandlerOptions<Payload>,
   ): Handler<Record<string, unknown>, Db> {
     return async (event, db) => {
       if (this.stopped.has(handler)) throw new Error(this.stopped.get(handler));
       this.#callees.set(event, handler);
       const warn = (problem: string): void => this.#warnOnce(`the handler of ${event.kind} ${problem}`);
-      if (schema == null && event.schema > 1) {
-        warn(`names no version, and got version ${event.schema}. List those that it can read in its option schema`);
-      }
       const payload = decode(event.json, bigint, warn);
       const onWrite = (): void => warn('wrote on another connection, so that write is repeated with every attempt. '
         + 'Write through the handler\'s second argument, or pass { external: true } if the write is idempotent');
       await asHandler(Object(db), external ? undefined : onWrite, async () => {
-        const result = await handler({ ...event, payload: parse ? await parse(payload) : payload as Payload }, db);
+        const result = await handler({ ...event, payload: parse ? await parsed(parse, payload) : payload as Payload }, db);
         if (types.isGeneratorObject(result)) throw new TypeError(`The handler of ${event.kind} is a generator`);
         if (Array.isArray(result)) await Promise.all(result);
         await assertFinished(Object(db));
+      }).catch((error: unknown) => {
+        throw withoutValues(error);
       });
     };
   }

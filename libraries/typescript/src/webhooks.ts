@@ -83,7 +83,8 @@ export class Webhooks<Store extends Pool | Orm | string> extends Handlers<DbOf<S
     const text = typeof body === 'string' ? body : new TextDecoder().decode(body);
     const named = Object.fromEntries(new Headers(headers as Headers));
     this.#verify(text, named);
-    const message = JSON.parse(text);
+    const message = Object(parse(text));
+    if (!message.event) throw new InvalidWebhook('The body is signed, but is not an Inorder event');
     const json = text.slice(text.indexOf(',"payload":') + ',"payload":'.length, text.lastIndexOf(',"schema":'));
     const event = received({ ...message, ...message.event }, parse(json) ? json : JSON.stringify(message.event.payload));
     const flow = [this.subscription, event.source, event.flowId].join('\n');

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { after, before, describe, test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
+import { inspect } from 'node:util';
 import { drizzle } from 'drizzle-orm/node-postgres';
 import { append, Conflict, InvalidRequest, InvalidTransition, readEvents, readFlow, Stale, transaction, Webhooks } from 'inorder';
 import pg from 'pg';
@@ -30,6 +31,13 @@ for (const name of Object.keys(ORMS)) {
     let orm;
     before(async () => (orm = await open(name, DATABASE_URL)));
     after(() => orm.close());
+
+    test('a refusal does not quote the payload', async t => {
+      const { flow } = setUp(t);
+      const error = await orm.transaction(tx => append(orm.join(tx), flow, 'job.a', '{"a":"DE8937","a":1}')).catch(thrown => thrown);
+      assert.match(error.message, /the name "a" twice/);
+      assert.doesNotMatch(inspect(error, { depth: 9, showHidden: true }), /DE8937/);
+    });
 
     test('a row and its event commit and roll back together', async t => {
       const { flow, row, rows, seqs } = setUp(t);

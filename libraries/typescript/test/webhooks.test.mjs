@@ -4,11 +4,48 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
+import { inspect } from 'node:util';
 import { append, InvalidWebhook, transaction, Webhooks } from 'inorder';
 import { consumer, eventually, newName, pool, SECRET, serve, signed } from './support.mjs';
 
 const folder = await mkdtemp(join(tmpdir(), 'inorder-'));
 after(() => rm(folder, { recursive: true }));
+
+const requestWith = members => signed(1, {
+  event: { event_id: 'e1', flow_id: 'A', kind: 'job.a', payload: { iban: 'DE8937' }, schema: 1, seq: 1, ...members },
+});
+
+test('a handler without a version gets only the first, also for a wildcard', async t => {
+  for (const kind of ['job.a', '*']) {
+    const seen = [];
+    const webhooks = new Webhooks(folder, newName(t), { secrets: SECRET }).on(kind, async event => seen.push(event.schema));
+    await assert.rejects(webhooks.receive(...requestWith({ schema: 2 })), /no handler for version 2 of job.a, only for 1. Add one with/);
+    await webhooks.receive(...requestWith({}));
+    assert.deepEqual(seen, [1]);
+  }
+});
+
+test('the error of a validator keeps its path and rule, and loses the values', async t => {
+  const failing = members => ({ iban }) => {
+    throw Object.assign(new Error(`Received\n    at ${iban}`), members(iban));
+  };
+  const zod = failing(received => ({ issues: [{ code: 'invalid_enum_value', path: ['iban'], received, message: received }] }));
+  const valibot = failing(input => ({ issues: [{ type: 'number', expected: 'number', path: [{ key: 'iban', value: input }], input }] }));
+  const yup = failing(value => ({ name: 'ValidationError', inner: [], path: 'iban', type: 'typeError', value }));
+  const wrapping = event => Promise.try(zod, event.payload).catch(cause => Promise.reject(new Error(cause.message, { cause })));
+  for (const [handler, parse, message] of [
+    [assert.fail, zod, 'the payload is invalid: /iban: invalid_enum_value'],
+    [assert.fail, valibot, 'the payload is invalid: /iban: number, expected number'],
+    [assert.fail, yup, 'the payload is invalid: /iban: typeError'],
+    [assert.fail, async ({ iban }) => BigInt(iban), 'the payload is invalid: parse threw SyntaxError'],
+    [wrapping, undefined, 'a value is invalid: /iban: invalid_enum_value'],
+  ]) {
+    const webhooks = new Webhooks(folder, newName(t), { secrets: SECRET }).on('job.a', handler, { parse });
+    const error = await webhooks.receive(...requestWith({})).catch(thrown => thrown);
+    assert.equal(error.message, message);
+    assert.doesNotMatch(inspect(error, { showHidden: true }), /DE8937/);
+  }
+});
 
 for (const [place, store] of Object.entries({ 'a folder': folder, PostgreSQL: pool })) {
   const receiver = (name, handler = async () => undefined) =>

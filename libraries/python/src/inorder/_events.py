@@ -12,6 +12,7 @@ from pydantic_core import to_json, to_jsonable_python
 from typing_extensions import TypeVar
 
 from ._errors import InvalidRequest
+from ._invalid import without_values
 
 Id = str | UUID | int
 Payload_co = TypeVar("Payload_co", covariant=True, default=Any)
@@ -93,7 +94,7 @@ def payload_json(payload: object) -> str:
         text = payload if isinstance(payload, str) else _json(_ANY.dump_python(payload, by_alias=True))
         json.loads(text.encode(), parse_constant=int)  # Other text could add members to a request. int refuses NaN.
     except ValueError as error:
-        raise InvalidRequest(f"the payload is not JSON: {error}") from error
+        raise InvalidRequest(f"the payload is not JSON: {error}") from None
     return text
 
 
@@ -108,10 +109,11 @@ class _ExactFloat(float):
 
 
 def parsed_payload(adapter: TypeAdapter[Any], text: str) -> Any:
-    payload = adapter.validate_json(text)
-    if re.search(r"[:,\[]-?(?=\d+\.)[\d.]{17}", text):  # Pydantic's own parser has rounded this number.
-        return adapter.validate_python(json.loads(text, parse_float=_ExactFloat), strict=False)
-    return payload
+    with without_values("the payload"):
+        payload = adapter.validate_json(text)
+        if re.search(r"[:,\[]-?(?=\d+\.)[\d.]{17}", text):  # Pydantic's own parser has rounded this number.
+            return adapter.validate_python(json.loads(text, parse_float=_ExactFloat), strict=False)
+        return payload
 
 
 def _json(value: object) -> str:

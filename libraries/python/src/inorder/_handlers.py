@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from functools import partial
 from itertools import product
 from types import SimpleNamespace
-from typing import Any, TypeVar, get_args, get_origin, get_type_hints
+from typing import Any, Literal, TypeVar, get_args, get_origin, get_type_hints
 
 from opentelemetry import trace
 from pydantic import TypeAdapter
@@ -21,6 +21,7 @@ from ._calls import W3C, Call, running, warn_once
 from ._driver import Driver
 from ._events import Event, parsed_payload
 from ._frameworks import observe_frameworks, observe_psycopg2
+from ._invalid import without_values
 from ._late import lent_to
 from ._pools import protect_pools
 from ._tasks import observe_coroutines, on_own_loop, on_shared_loop
@@ -37,10 +38,7 @@ _STOPPED = (
     "The handler of {} is stopped, because it used db after it had returned for seq {} of flow {!r}, so a write may be"
     " lost. Check that event's rows, await every task in the handler, and restart"
 )
-_NEW_VERSION = (
-    "{}: the handler of {} names no version, and gets version {} of the payload. Pass schema= to on() to say which"
-    " versions it understands"
-)
+Versions = int | Sequence[int] | Literal["*"] | None
 
 
 @dataclass(frozen=True)
@@ -64,12 +62,12 @@ def _route_to(handler: Callable[..., object], *, is_external: bool) -> Route:
     raise TypeError(f"{handler} must take (event) or (event, db), where event is an Event such as Event[Model]")
 
 
-def _versions(schema: int | Sequence[int] | None) -> list[int | None]:
-    if schema is None:
-        return [None]
+def _versions(schema: Versions) -> list[int | str]:
+    if schema is None or schema == "*":
+        return [schema or 1]
     versions = list(schema) if isinstance(schema, Sequence) else [schema]
     if not versions or not all(isinstance(version, int) and version >= 1 for version in versions):
-        raise ValueError(f"schema is {schema!r}, but must be a version from 1 up, or a list of them")
+        raise ValueError(f"schema is {schema!r}, but must be a version from 1 up, a list of them, or '*'")
     return [*versions]
 
 
@@ -80,7 +78,7 @@ class Handlers:
         if not re.fullmatch("[A-Za-z0-9][A-Za-z0-9_-]{0,63}", subscription):
             raise ValueError("The subscription's name must have 1 to 64 letters, digits, _ or -")
         self.subscription = subscription
-        self._routes: dict[str, dict[int | None, Route]] = {}  # by kind, and then by version
+        self._routes: dict[str, dict[int | str, Route]] = {}  # by kind, and then by version
         self._is_external = self._is_running = self._has_subscribed = False
         self._outage: BaseException | None = None
         self._stopped: list[tuple[Callable[..., object], RuntimeError]] = []  # each handler with the reason
@@ -98,14 +96,12 @@ class Handlers:
     def outage(self) -> None:
         self._outage = None  # mock.patch undoes its assignment this way.
 
-    def on(
-        self, *kinds: str, external: bool = False, schema: int | Sequence[int] | None = None
-    ) -> Callable[[Handler], Handler]:
+    def on(self, *kinds: str, external: bool = False, schema: Versions = None) -> Callable[[Handler], Handler]:
         """Registers `handler(event)` or `handler(event, db)` for kinds, prefixes like `order.*`, or `*`.
 
         With the annotation `event: Event[Model]`, the payload is validated as that Pydantic model or dataclass.
-        Pass `external=True` if the handler calls something outside its transaction. `schema` limits it to versions of
-        the payload.
+        Pass `external=True` if the handler calls something outside its transaction. `schema` names the versions of
+        the payload that it reads, or is `"*"` for all. The default is 1, and an event of another version fails.
         """
         if not kinds or not all(re.fullmatch(r"\*|[\w.@-]+(\.\*)?", str(kind), re.ASCII) for kind in kinds):
             raise ValueError(f"The kinds are {kinds}, but must be like order.placed, order.* or *")
@@ -115,7 +111,10 @@ class Handlers:
             if self._has_subscribed:
                 raise ValueError(f"The handler for {', '.join(kinds)} must be added before subscribe()")
             if self._is_running or any(version in self._routes.get(kind, ()) for kind, version in keys):
-                raise ValueError(f"{kinds} can have only one handler per version, which is added before the start")
+                raise ValueError(
+                    f"{kinds} can have only one handler per version, which is added before the start. One without"
+                    " schema= has version 1"
+                )
             self._check(handler)
             route = _route_to(handler, is_external=external)
             for kind, version in keys:
@@ -158,7 +157,7 @@ class Handlers:
         span = trace.get_tracer("inorder").start_as_current_span(
             f"handle {self.subscription}", parent, trace.SpanKind.CONSUMER, attributes
         )
-        with lent_to(call), running(call), span:
+        with lent_to(call), running(call), span, without_values():
             try:
                 await self._call_handler(route, replace(event, payload=parsed_payload(route.payload, event.json)), db, call)
             finally:  # Even after a failure, a pool's connection would take a thread's writes into its next transaction.
@@ -197,16 +196,12 @@ class Handlers:
         routes = next((self._routes[pattern] for pattern in patterns if pattern in self._routes), None)
         if routes is None:
             raise LookupError(f"Subscription {self.subscription} has no handler for {kind}, only for {[*self._routes]}")
-        if event.schema in routes:
-            return routes[event.schema]
-        if None not in routes:
-            raise LookupError(
-                f"Subscription {self.subscription} has no handler for version {event.schema} of {kind}, only for"
-                f" {[*routes]}; add one with schema={event.schema}"
-            )
-        if event.schema > 1:
-            warn_once(_NEW_VERSION.format(self.subscription, kind, event.schema))
-        return routes[None]
+        if route := routes.get(event.schema) or routes.get("*"):
+            return route
+        raise LookupError(
+            f"Subscription {self.subscription} has no handler for version {event.schema} of {kind}, only for {[*routes]}."
+            f" Add one with schema={event.schema}, list the versions that a handler reads, or pass schema='*' for all"
+        )
 
     def _database(self) -> str | None:
         """Returns the name of the events' database."""

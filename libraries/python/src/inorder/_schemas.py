@@ -15,6 +15,7 @@ from referencing import Registry
 from referencing.exceptions import Unresolvable
 
 from ._calls import warn_once
+from ._invalid import schema_fault
 
 _REPORTED_FAULTS = 5
 _PATTERN_SECONDS = 2
@@ -74,7 +75,7 @@ def _matches(pattern: str, text: str) -> bool:
 
 def _pattern(validator: Any, pattern: str, value: object, schema: object) -> Iterator[ValidationError]:
     if isinstance(value, str) and not _matches(pattern, value):
-        yield ValidationError(f"{value!r} does not match {pattern}")
+        yield ValidationError(f"does not match {pattern}")
 
 
 def _pattern_properties(validator: Any, patterns: Any, value: Any, schema: object) -> Iterator[ValidationError]:
@@ -93,7 +94,7 @@ def _other_properties(keyword: str, validator: Any, allowed: object, value: obje
 
 def _multiple_of(validator: Any, step: int | Decimal, value: Any, schema: object) -> Iterator[ValidationError]:
     if validator.is_type(value, "number") and Fraction(value) % Fraction(step):
-        yield ValidationError(f"{value} is not a multiple of {step}")
+        yield ValidationError(f"is not a multiple of {step}")
 
 
 _KEYWORDS = {"pattern": _pattern, "patternProperties": _pattern_properties, "multipleOf": _multiple_of} | {
@@ -127,4 +128,4 @@ def faults(definition: str, kind: str, version: int, payload: str) -> list[str]:
     except (re.error, regex.error, Unresolvable) as error:  # The producer has accepted this schema.
         warn_once(f"Payloads of {kind} are not checked, so an invalid one would block its flow: {error}")
         return []
-    return [f"{'/'.join(map(str, ['/payload', *each.absolute_path])):.300}: {each.message:.300}" for each in errors]
+    return [f"/payload{schema_fault(each)}" for each in errors]

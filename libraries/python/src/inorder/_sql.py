@@ -67,9 +67,12 @@ async def forbid_commit_if_aborted(driver: Driver) -> None:
 
 
 @asynccontextmanager
-async def guarded(driver: Driver) -> AsyncIterator[None]:
-    """Within a transaction, refuses a commit during the block, and raises if the block has ended or aborted it."""
-    await query(driver, _SWITCH_GUARD.format(_NO_COMMIT.format("inorder_guard", _ONLY_INORDER), "on"))
+async def guarded(driver: Driver, *, takes: bool = True) -> AsyncIterator[None]:
+    """Within a transaction, refuses a commit during the block, and raises if the block has ended or aborted it.
+
+    With `takes`, the end of the block confirms the events of its first take.
+    """
+    await query(driver, _SWITCH_GUARD.format(_NO_COMMIT.format("inorder_guard", _ONLY_INORDER), "on" if takes else ""))
     try:
         yield
     except Exception as error:
@@ -106,7 +109,7 @@ def _refusals() -> Iterator[None]:
     except Exception as error:
         state, message = sqlstate(error), str(_native_error(error)).partition("\n")[0]
         if state.startswith("IN"):
-            raise REFUSALS[int(state[2:])](message) from error
+            raise REFUSALS[int(state[2:])](message) from _native_error(error)  # SQLAlchemy's quotes the payload.
         if state in _REMEDIES:
             raise InorderError(f"{message}. {_REMEDIES[state]}") from error
         raise

@@ -19,6 +19,7 @@ from ._errors import InvalidWebhook
 from ._events import Event, payload_json
 from ._handlers import EVENT, Handlers
 from ._hooks import precede
+from ._invalid import without_values
 from ._late import note_use
 from ._sql import ENDED, guarded, query
 
@@ -78,8 +79,9 @@ class Receiver(Handlers):
         """Yields the event, and the keys of its records."""
         headers = {name.lower(): value for name, value in headers.items()}
         self._verify(body, headers)
-        message = json.loads(body, parse_float=Decimal)
-        event = EVENT.validate_python(message | message["event"] | {"json": payload_json(message["event"]["payload"])})
+        with without_values("the request"):
+            message = json.loads(body, parse_float=Decimal)
+            event = EVENT.validate_python(message | message["event"] | {"json": payload_json(message["event"]["payload"])})
         # A request that has timed out may still be running when its retry arrives. A fork does not inherit it.
         flow = os.getpid(), self._flow(event)
         if self._running.setdefault(flow, event) is not event:
@@ -114,7 +116,7 @@ class Receiver(Handlers):
         raise InvalidWebhook("No signature matches, or the timestamp is over 5 minutes off; check the secret")
 
     async def _in_postgres(self, driver: Driver, event: Event[Any], keys: Keys) -> bool:
-        async with driver.transaction(), guarded(driver):
+        async with driver.transaction(), guarded(driver, takes=False):
             if await query(driver, _LOCK, flow=self._flow(event)) != [True]:
                 raise RuntimeError(_BUSY)
             store = _STORE + " RETURNING 1"

@@ -7,6 +7,9 @@ import java.sql.Connection;
  */
 @FunctionalInterface
 public interface Handler {
+  /** In place of a payload version, states that the handler reads all, also future ones. */
+  int ANY_SCHEMA = -1;
+
   /**
    * Handles one event. Writes on the connection take effect exactly once. Anything else that the
    * method does may be repeated, because another event can roll back the batch; see {@link

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class WebhookVerifier {
   private final List<SealingSecret> secrets;
   private final Clock clock;
+  private final PayloadSchemas payloadSchemas;
 
   /**
    * Accepts webhooks that are signed with any of the secrets. Pass two while you rotate them.
@@ -36,6 +37,7 @@ public final class WebhookVerifier {
   /** The same with another clock, for tests. */
   public WebhookVerifier(Clock clock, String... secrets) {
     this.clock = clock;
+    this.payloadSchemas = PayloadSchemas.FIRST;
     this.secrets =
         Arrays.stream(secrets).flatMap(secret -> SealingSecret.parse(secret).stream()).toList();
     if (secrets.length == 0 || this.secrets.size() < secrets.length) {
@@ -44,13 +46,27 @@ public final class WebhookVerifier {
     }
   }
 
+  private WebhookVerifier(WebhookVerifier original, PayloadSchemas payloadSchemas) {
+    this.clock = original.clock;
+    this.secrets = original.secrets;
+    this.payloadSchemas = payloadSchemas;
+  }
+
+  /**
+   * Returns a verifier that accepts these versions of a kind's payload, as in {@link
+   * Worker.Builder#payloadSchemas}. Default: version 1.
+   */
+  public WebhookVerifier payloadSchemas(String kind, int... versions) {
+    return new WebhookVerifier(this, payloadSchemas.with(kind, versions));
+  }
+
   /**
    * Verifies a request.
    *
    * @param headers returns the value of a header by its lower-case name, or null
    * @param body the exact bytes that were received
    * @throws InvalidWebhookException if no signature matches, the timestamp is more than 5 minutes
-   *     off, or the body is no event
+   *     off, the body is no event, or its version is not among the {@link #payloadSchemas}
    */
   public Webhook verify(Function<String, @Nullable String> headers, byte[] body)
       throws InvalidWebhookException {
@@ -69,7 +85,12 @@ public final class WebhookVerifier {
           "The timestamp is %d seconds off, and the limit is %d; check both clocks"
               .formatted(age, Seal.WINDOW.toSeconds()));
     }
-    return parse(seal.id(), new String(body, UTF_8));
+    var webhook = parse(seal.id(), new String(body, UTF_8));
+    var refusal = payloadSchemas.refusal(webhook.event());
+    if (refusal.isPresent()) {
+      throw new InvalidWebhookException(refusal.get());
+    }
+    return webhook;
   }
 
   private static Webhook parse(String id, String text) throws InvalidWebhookException {
@@ -86,7 +107,7 @@ public final class WebhookVerifier {
             event.path("seq").asLong(),
             event.path("event_id").asText(),
             event.path("kind").asText(),
-            event.path("schema").asInt(),
+            event.path("schema").asInt(1),
             payload.getFirst(),
             time(body.path("committed_at").asText()),
             body.path("traceparent").textValue(),

@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import dev.inorder.client.WorkerLoop.Shutdown;
 import dev.inorder.client.WorkerLoop.Wakeup;
+import dev.inorder.client.internal.InvalidPayloads;
 import dev.inorder.event.Limits;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -47,7 +48,7 @@ public final class Worker implements AutoCloseable {
             builder.transactions,
             new Inbox(builder.schema, builder.subscription),
             builder.declaration(),
-            builder.handler,
+            checked(builder.handler, builder.payloadSchemas),
             new BatchPolicy(builder.batchLimit()),
             builder.log(),
             builder.pollInterval,
@@ -60,6 +61,20 @@ public final class Worker implements AutoCloseable {
       threads.put(thread, loop);
     }
     watchdog = new Watchdog(shared, threads, builder.stuckAfter);
+  }
+
+  private static Handler checked(Handler handler, PayloadSchemas schemas) {
+    return (connection, event) -> {
+      var refusal = schemas.refusal(event);
+      if (refusal.isPresent()) {
+        throw new IllegalStateException(refusal.get());
+      }
+      try {
+        handler.handle(connection, event);
+      } catch (Exception e) {
+        throw InvalidPayloads.withoutValues(e);
+      }
+    };
   }
 
   /** Prepares a worker that borrows a connection for each transaction, so pass a pool. */
@@ -158,6 +173,7 @@ public final class Worker implements AutoCloseable {
     private From from = From.BEGINNING;
     private boolean removesUnusedKinds;
     private boolean isExternal;
+    private PayloadSchemas payloadSchemas = PayloadSchemas.FIRST;
     private int concurrency = 1;
     private int batchSize = 100;
     private Duration pollInterval = Duration.ofMillis(100);
@@ -224,6 +240,16 @@ public final class Worker implements AutoCloseable {
 
     private WorkerLog log() {
       return new WorkerLog(subscription, listener, logger);
+    }
+
+    /**
+     * States which versions of a kind's payload the handler reads, or {@link Handler#ANY_SCHEMA}.
+     * The kind {@code *} stands for those that no other call names. An event of another version
+     * fails, and its flow waits. Default: version 1.
+     */
+    public Builder payloadSchemas(String kind, int... versions) {
+      payloadSchemas = payloadSchemas.with(kind, versions);
+      return this;
     }
 
     /** Threads, each with a connection while it runs a batch: 1 to 256. Default: 1. */

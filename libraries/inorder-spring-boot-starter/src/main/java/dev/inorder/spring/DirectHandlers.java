@@ -77,6 +77,6 @@ final class DirectHandlers implements Handlers {
 
   @Override
   public Object read(String json, Class<?> type) throws Exception {
-    return mapper.obtain().reader(type).read(json);
+    return mapper.obtain().discreetReader(type).read(json);
   }
 }

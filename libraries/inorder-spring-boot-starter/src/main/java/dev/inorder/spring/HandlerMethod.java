@@ -1,16 +1,15 @@
 package dev.inorder.spring;
 
 import dev.inorder.client.ReceivedEvent;
+import dev.inorder.client.internal.InvalidPayloads;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.GenericTypeResolver;
 import org.springframework.util.ReflectionUtils;
-import org.springframework.util.function.SingletonSupplier;
 
 /** A validated {@link InorderHandler} method, which is called through its bean's proxy. */
 final class HandlerMethod {
@@ -19,7 +18,6 @@ final class HandlerMethod {
   private final Method declared;
   private final Method invocable;
   private final List<Argument> arguments = new ArrayList<>();
-  private final SingletonSupplier<Boolean> copesWithAnySchema;
 
   private interface Argument {
     Object of(ReceivedEvent event) throws Exception;
@@ -46,16 +44,6 @@ final class HandlerMethod {
     if (takesEvent) {
       arguments.add(event -> event);
     }
-    this.copesWithAnySchema =
-        SingletonSupplier.of(() -> {
-          var calls = takesEvent ? EventCalls.in(method.getDeclaringClass()) : Set.<String>of();
-          return calls.contains("schema") || (payloads == 0 && !calls.contains("payload"));
-        });
-  }
-
-  /** Whether it reads no payload, or takes the event and is in a class that asks for its schema. */
-  boolean copesWithAnySchema() {
-    return copesWithAnySchema.obtain();
   }
 
   private Method invocable() {
@@ -79,7 +67,7 @@ final class HandlerMethod {
     if (resolved.equals(String.class)) {
       return ReceivedEvent::payload;
     }
-    var reader = mapper.reader(resolved);
+    var reader = mapper.discreetReader(resolved);
     return event -> reader.read(event.payload());
   }
 
@@ -97,7 +85,11 @@ final class HandlerMethod {
     try {
       invocable.invoke(bean, values);
     } catch (InvocationTargetException e) {
-      ReflectionUtils.rethrowException(e.getTargetException());
+      // Before the worker would, because the handler's span records the error first.
+      ReflectionUtils.rethrowException(
+          e.getTargetException() instanceof Exception thrown
+              ? InvalidPayloads.withoutValues(thrown)
+              : e.getTargetException());
     }
   }
 

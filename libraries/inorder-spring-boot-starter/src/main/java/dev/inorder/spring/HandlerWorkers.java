@@ -64,6 +64,8 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
         Worker.builder(transactions, name, handler)
             .schema(properties.inbox().schema())
             .subscribe(settings.declare() ? subscription.kinds() : List.of(), subscription.from())
+            // The subscription selects a method by version.
+            .payloadSchemas("*", InorderHandler.ANY_SCHEMA)
             .concurrency(settings.concurrency())
             .batchSize(settings.batchSize())
             .pollInterval(settings.pollInterval())

@@ -1,5 +1,6 @@
 package dev.inorder.spring;
 
+import dev.inorder.client.Handler;
 import dev.inorder.client.Worker;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -32,6 +33,9 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface InorderHandler {
+  /** As the {@link #schema}, gives the method all versions that no other method names. */
+  int ANY_SCHEMA = Handler.ANY_SCHEMA;
+
   /**
    * The subscription's name; may be a <code>${property}</code>. At the start, the subscription is
    * created with the kinds of its methods, or gains the new ones. One that is defined at the
@@ -54,8 +58,8 @@ public @interface InorderHandler {
   String[] source() default {};
 
   /**
-   * Limits the method to these versions of the payload's schema; see {@link #source}. Without any,
-   * it gets every version, and the first event of a newer one logs a warning.
+   * The versions of the payload's schema that the method reads, or {@link #ANY_SCHEMA}; see {@link
+   * #source}. Without any, it gets only version 1.
    */
   int[] schema() default {};
 

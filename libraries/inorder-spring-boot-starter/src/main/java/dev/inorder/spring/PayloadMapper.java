@@ -1,5 +1,6 @@
 package dev.inorder.spring;
 
+import dev.inorder.client.internal.InvalidPayloads;
 import java.lang.reflect.Type;
 import java.util.Optional;
 import org.springframework.beans.factory.BeanFactory;
@@ -19,6 +20,18 @@ interface PayloadMapper {
   String write(Object payload);
 
   Reader reader(Type type);
+
+  /** A reader whose errors have no value of the payload. */
+  default Reader discreetReader(Type type) {
+    var reader = reader(type);
+    return json -> {
+      try {
+        return reader.read(json);
+      } catch (Exception e) {
+        throw InvalidPayloads.replace(e, "the payload");
+      }
+    };
+  }
 
   /** Reads payloads into one type. */
   interface Reader {

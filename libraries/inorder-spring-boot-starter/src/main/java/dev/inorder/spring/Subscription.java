@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,12 +22,11 @@ import org.apache.commons.logging.LogFactory;
 /** Routes the events of one subscription to its handler methods. */
 final class Subscription implements Handler {
   private static final String ANY_SOURCE = "";
-  private static final int ANY_SCHEMA = 0;
   private static final Log LOG = LogFactory.getLog(InorderHandler.class);
 
   private final String name;
   private final Map<String, Map<Selector, HandlerMethod>> methods = new TreeMap<>();
-  private final Set<Object> warned = ConcurrentHashMap.newKeySet();
+  private final Set<HandlerMethod> warned = ConcurrentHashMap.newKeySet();
   private Worker.From from = Worker.From.BEGINNING;
   private boolean isExternal;
 
@@ -82,11 +80,12 @@ final class Subscription implements Handler {
               .formatted(source));
     }
     method.require(
-        schemas.stream().allMatch(schema -> schema > 0), "must name schema versions from 1");
+        schemas.stream().allMatch(schema -> schema > 0 || schema == ANY_SCHEMA),
+        "must name schema versions from 1, or InorderHandler.ANY_SCHEMA");
     return (sources.isEmpty() ? List.of(ANY_SOURCE) : sources)
         .stream()
             .flatMap(source ->
-                (schemas.isEmpty() ? List.of(ANY_SCHEMA) : schemas)
+                (schemas.isEmpty() ? List.of(1) : schemas)
                     .stream().map(schema -> new Selector(source, schema)))
             .toList();
   }
@@ -126,42 +125,25 @@ final class Subscription implements Handler {
               .formatted(name, event.kind(), methods.keySet()));
     }
     var method =
-        select(ofKind, event, event.schema())
+        select(ofKind, event)
             .map(ofKind::get)
             .orElseThrow(() ->
                 new IllegalStateException(
-                    "No @InorderHandler method of subscription %s handles %s from source %s with schema %d, only from %s. Add one, which may be empty"
+                    "No @InorderHandler method of subscription %s handles %s from source %s with schema %d, only from %s. Add one, which may be empty. A method reads version 1 unless it lists others, as in schema = {1, 2}, or has schema = InorderHandler.ANY_SCHEMA"
                         .formatted(
                             name, event.kind(), event.source(), event.schema(), ofKind.keySet())));
-    if (event.schema() > 1 && !method.copesWithAnySchema()) {
-      checkSchema(ofKind, event, method);
-    }
     call(method, event);
   }
 
   /** A version that nobody expects must not end at the empty method of a wider kind. */
   private static Optional<Selector> select(
-      Map<Selector, HandlerMethod> ofKind, ReceivedEvent event, int schema) {
+      Map<Selector, HandlerMethod> ofKind, ReceivedEvent event) {
     var source = Objects.requireNonNullElse(event.source(), ANY_SOURCE);
     return Stream.of(source, ANY_SOURCE)
-        .flatMap(each -> Stream.of(new Selector(each, schema), new Selector(each, ANY_SCHEMA)))
+        .flatMap(
+            each -> Stream.of(new Selector(each, event.schema()), new Selector(each, ANY_SCHEMA)))
         .filter(ofKind::containsKey)
         .findFirst();
-  }
-
-  /** A method without a version is taken to be for the lowest one that no other method names. */
-  private void checkSchema(
-      Map<Selector, HandlerMethod> ofKind, ReceivedEvent event, HandlerMethod method) {
-    IntPredicate isUnnamed =
-        schema ->
-            select(ofKind, event, schema).filter(each -> each.schema() == ANY_SCHEMA).isPresent();
-    if (isUnnamed.test(event.schema())
-        && IntStream.range(1, event.schema()).anyMatch(isUnnamed)
-        && warned.add(List.of(event.kind(), event.schema()))) {
-      LOG.warn(
-          "@InorderHandler method %s of subscription %s names no schema, and gets %s with schema %d, which it may misread. Name the versions that it reads, as in schema = {1, %<d}, or add a method with schema = %<d"
-              .formatted(method, name, event.kind(), event.schema()));
-    }
   }
 
   private void call(HandlerMethod method, ReceivedEvent event) throws Exception {

@@ -11,14 +11,10 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.zaxxer.hikari.HikariDataSource;
-import dev.inorder.client.NewEvent;
-import dev.inorder.client.Outbox;
-import dev.inorder.client.ReceivedEvent;
 import dev.inorder.spring.InorderHandler;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
@@ -43,7 +39,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** A handler that may repeat a write or misread a payload is reported once, and no other is. */
+/** A handler that may repeat a write is reported once, and no other is. */
 @EnabledIf(Stack.NEEDED)
 @Tag("proof")
 class HandlerWarningsIT extends WorkerFixture {
@@ -187,78 +183,6 @@ class HandlerWarningsIT extends WorkerFixture {
         }));
     Stack.awaitLag(name, 0);
     assertThat(effects()).containsExactly("", "A1", "");
-  }
-
-  static class Unversioned {
-    @InorderHandler(subscription = "${name}")
-    void handle(Map<String, Object> payload, ReceivedEvent event) {}
-  }
-
-  static class ReadsTheText {
-    @InorderHandler(subscription = "${name}")
-    void handle(ReceivedEvent event) {
-      assertThat(event.payload()).isEqualTo("{}");
-    }
-  }
-
-  static class NamesTheFirst {
-    @InorderHandler(subscription = "${name}", schema = 1)
-    void old(String payload) {}
-
-    @InorderHandler(subscription = "${name}")
-    void current(String payload) {}
-  }
-
-  static class NamesAll {
-    @InorderHandler(
-        subscription = "${name}",
-        schema = {1, 2, 3})
-    void handle(String payload) {}
-  }
-
-  static class Asks {
-    @InorderHandler(subscription = "${name}")
-    void handle(String payload, ReceivedEvent event) {
-      assertThat(event.schema()).isPositive();
-    }
-  }
-
-  static class IgnoresThePayload {
-    @InorderHandler(subscription = "${name}")
-    void handle(ReceivedEvent event) {
-      assertThat(event.flowId()).isNotEmpty();
-    }
-  }
-
-  @Test
-  void newerSchemaIsReportedOncePerVersionUnlessTheHandlerDealsWithIt() throws SQLException {
-    Stack.register(
-        name, "{\"type\":\"%s\",\"events\":{\"a\":{\"1\":{},\"2\":{},\"3\":{}}}}".formatted(name));
-    Stack.subscribe(name, name + ".a");
-
-    assertThat(schemaWarnings(new Unversioned()))
-        .satisfiesExactly(
-            line -> assertThat(line).contains("Unversioned.handle", name + ".a", "schema = 2"),
-            line -> assertThat(line).contains("schema = 3"));
-    assertThat(schemaWarnings(new ReadsTheText())).hasSize(2);
-    assertThat(schemaWarnings(new NamesTheFirst()))
-        .singleElement()
-        .asString()
-        .contains("schema = 3");
-    for (var bean : List.of(new NamesAll(), new Asks(), new IgnoresThePayload())) {
-      assertThat(schemaWarnings(bean)).isEmpty();
-    }
-  }
-
-  private List<String> schemaWarnings(Object bean) throws SQLException {
-    try (var connection = Stack.transaction()) {
-      for (int schema : List.of(1, 2, 2, 3, 3)) {
-        new Outbox().append(connection, NewEvent.of(name, name + ".a", "{}").withSchema(schema));
-      }
-      connection.commit();
-    }
-    Stack.awaitLag(name, 5);
-    return warnings(new JdbcTransactionManager(Stack.POOL), bean);
   }
 
   private void assertWarns(PlatformTransactionManager manager, String cause, Runnable action)

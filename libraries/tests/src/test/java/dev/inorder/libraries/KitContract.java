@@ -83,7 +83,8 @@ abstract class KitContract {
 
     @InorderHandler(
         subscription = "watch",
-        kinds = {"sale.noted", "sale.@erased", "diary.*", "diary.@erased", "parcel.*", "other.*"})
+        kinds = {"sale.noted", "sale.@erased", "diary.*", "diary.@erased", "parcel.*", "other.*"},
+        schema = InorderHandler.ANY_SCHEMA)
     void watch(ReceivedEvent event) throws Exception {
       seen.add(event);
       then.run(event);

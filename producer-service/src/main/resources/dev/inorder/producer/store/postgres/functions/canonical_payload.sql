@@ -17,7 +17,11 @@ BEGIN
     tree := given::jsonb;
   EXCEPTION WHEN data_exception OR statement_too_complex OR program_limit_exceeded THEN
     GET STACKED DIAGNOSTICS detail = PG_EXCEPTION_DETAIL;
-    RETURN append_refuse(400, 'the payload is not valid JSON: ' || left(coalesce(nullif(detail, ''), SQLERRM), 200));
+    -- Other messages quote the payload, and may be in any language.
+    RETURN append_refuse(400, 'the payload is not valid JSON: ' || coalesce(
+      substring(detail COLLATE "C" FROM '^(Expected .*?), but found'),
+      substring(coalesce(nullif(detail, ''), SQLERRM) COLLATE "C" FROM '^(?:The input string|Unicode|Character with|value overflows|stack depth).*'),
+      'it has an invalid word, number or escape sequence'));
   END;
   IF jsonb_typeof(tree) IS DISTINCT FROM 'object' THEN
     RETURN append_refuse(400, 'the payload must be a JSON object, but is ' || coalesce('a JSON ' || jsonb_typeof(tree), 'NULL'));
