@@ -66,7 +66,7 @@ final class ConsumerTelemetry {
       switch (outcome) {
         case Accepted(var event) -> accepted(event, contexts);
         case IdConflict(var event, var difference) -> refused(event, outcome, contexts);
-        case SequenceConflict(var event, var holder) -> refused(event, outcome, contexts);
+        case SequenceConflict(var event, var holder, _) -> refused(event, outcome, contexts);
         case InvalidEvent ignored -> {}
         case Duplicate ignored -> {}
         case InboxFull ignored -> {}

@@ -28,6 +28,8 @@ import dev.inorder.consumer.progress.UnhandledFeed;
 import dev.inorder.consumer.recovery.InboxInterventionStore;
 import dev.inorder.consumer.recovery.InterventionRoutes;
 import dev.inorder.consumer.registry.SourceRegistry;
+import dev.inorder.consumer.retention.OwnErasureRoutes;
+import dev.inorder.consumer.retention.OwnErasureStore;
 import dev.inorder.consumer.retention.SqlInboxLedger;
 import dev.inorder.consumer.retention.SqlSubscriptionHolds;
 import dev.inorder.consumer.source.IdentityRoutes;
@@ -211,6 +213,7 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
             new ApplyRoutes(new ManualApplier(applier, engine.inbox()), actions, clock).routes(),
             new OverviewRoutes(overview, clock).routes(),
             new RetentionRoutes(deleting, clock).routes(),
+            new OwnErasureRoutes(new OwnErasureStore(engine.inbox(), applier)).routes(),
             new SchemaRoutes(schemas, clock, () -> loop.ifPresent(ApplyLoop::lookAgain)).routes(),
             new ProjectionRoutes(new ProjectionStore(database), types, flows::progressOf).routes(),
             changeRoutes(subscriptions),

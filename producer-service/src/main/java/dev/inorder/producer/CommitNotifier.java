@@ -69,6 +69,9 @@ record CommitNotifier(
     var flows = released.stream().map(each -> each.entry().flowId()).collect(toSet());
     backlog.comeBack(released.stream().mapToInt(OperatorAction.Released::backlogChange).sum());
     dispatch.sendAgain(flows);
+    // Acknowledging an erasure commits another.
+    dispatch.committed();
+    feed.run();
     watches.changed(flows);
   }
 

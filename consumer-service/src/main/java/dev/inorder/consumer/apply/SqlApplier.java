@@ -134,8 +134,17 @@ public final class SqlApplier implements Applier {
       StallTable.remove(tx, moved.stream().map(turn -> turn.to.flowId()).toList());
       var since = now.truncatedTo(ChronoUnit.MILLIS);
       stalls.forEach(stall -> StallTable.put(tx, stall.flow(), stall.step(), since));
+      reopenErasures(tx, turns, now);
     }
     return new Round(now, turns.stream().map(Turn::run).toList(), done, stalls, started);
+  }
+
+  /** An event may have been accepted while its flow's erasure committed. */
+  private static void reopenErasures(Transaction tx, List<Turn> turns, Instant now) {
+    turns.stream()
+        .filter(turn -> !turn.hasMoved() && turn.to.standing().equals(FlowType.ERASED))
+        .filter(turn -> turn.run.stopped() instanceof StepOutcome.Stalled)
+        .forEach(turn -> ErasureTable.reopen(tx, turn.to.flowId(), now));
   }
 
   /** The turns of the leading flows, until their events and merged data exceed the byte budget. */

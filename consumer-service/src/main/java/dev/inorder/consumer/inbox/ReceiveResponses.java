@@ -39,7 +39,13 @@ final class ReceiveResponses {
         var detail = "event " + event.eventId() + " was already received " + difference.describe();
         yield problem(outcome, "Event ID conflict", detail).answer();
       }
-      case SequenceConflict(var event, var holder) -> {
+      case SequenceConflict(var event, _, var isErased) when isErased -> {
+        var detail =
+            "flow %s is erased, so it takes no payload at seq %d"
+                .formatted(event.flowId(), event.seq());
+        yield problem(outcome, "Sequence conflict", detail).answer();
+      }
+      case SequenceConflict(var event, var holder, _) -> {
         var detail =
             "seq %d of flow %s is already taken by %s"
                 .formatted(
@@ -77,7 +83,7 @@ final class ReceiveResponses {
           kept(outcome, event.eventId(), event.digest(), InboxState.PENDING);
       case IdConflict(var event, var difference) ->
           word(outcome).put("event_id", event.eventId().value());
-      case SequenceConflict(var event, var holder) ->
+      case SequenceConflict(var event, var holder, _) ->
           word(outcome).put("event_id", event.eventId().value()).put("holder", holder.value());
       case InboxFull(var event) -> word(outcome).put("event_id", event.value());
     };

@@ -9,6 +9,7 @@ import dev.inorder.consumer.model.ReceiveOutcome.IdConflict;
 import dev.inorder.consumer.model.ReceiveOutcome.InboxFull;
 import dev.inorder.consumer.model.ReceiveOutcome.SequenceConflict;
 import dev.inorder.event.Base;
+import dev.inorder.event.Data;
 import dev.inorder.event.Difference;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
@@ -47,6 +48,11 @@ public final class ReceiveRule {
       return new SequenceConflict(event, holder.get());
     }
     return capacity.isFor(event) ? new Accepted(event) : new InboxFull(event.eventId());
+  }
+
+  /** Whether an event may hold data that an erasure has to delete. */
+  public static boolean hasPayload(Event event) {
+    return !event.data().equals(Data.EMPTY) && Base.of(event).isEmpty();
   }
 
   private static Difference difference(InboxEntry stored, Event event) {

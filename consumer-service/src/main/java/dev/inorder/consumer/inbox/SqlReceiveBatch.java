@@ -13,10 +13,12 @@ import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.InboxState;
+import dev.inorder.flowtypes.retention.ErasureTable;
 import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.TextArray;
 import dev.inorder.storage.Transaction;
+import dev.inorder.types.FlowType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +40,7 @@ final class SqlReceiveBatch {
         + (SELECT count(*) FROM typed_archive WHERE event_id = ANY (?1::text[]))
         + (SELECT count(coalesce(
             (SELECT 1 FROM inbox_log WHERE flow_id = id AND seq = number),
-            (SELECT 1 FROM projection WHERE flow_id = id AND last_seq >= number)
+            (SELECT 1 FROM projection WHERE flow_id = id AND (last_seq >= number OR state = '@erased'))
           )) FROM unnest(?2::text[], ?3::bigint[]) AS step (id, number)) > 0\
       """;
 
@@ -83,11 +85,24 @@ final class SqlReceiveBatch {
     var outcome =
         ReceiveRule.ofDeleted(event, holder, applied, isSeqReused)
             .orElseGet(() -> ReceiveRule.decide(event, recorded, holder, capacity));
+    if (outcome instanceof ReceiveOutcome.Accepted
+        && isErased(event.flowId())
+        && ReceiveRule.hasPayload(event)) {
+      return new ReceiveOutcome.SequenceConflict(event, event.eventId(), /* isErased= */ true);
+    }
     // An applied event whose row was damaged afterwards differs from its own redelivery.
     return outcome instanceof ReceiveOutcome.IdConflict
             && EvictedTable.recognise(tx, recorded.orElseThrow(), event)
         ? new ReceiveOutcome.Duplicate(event.eventId(), event.digest(), InboxState.APPLIED)
         : outcome;
+  }
+
+  /** An old flow type may have a state of the same name. */
+  private boolean isErased(FlowId id) {
+    var flow = projections.get(id);
+    return flow != null
+        && flow.standing().equals(FlowType.ERASED)
+        && ErasureTable.find(tx, id).isPresent();
   }
 
   /** The stored event that has the same ID. */

@@ -86,7 +86,7 @@ public record FlowExplanation(String why, List<Remedy> remedies) {
                 RemedyAction.ACKNOWLEDGE.onFlow(
                     isSeqTaken
                         ? lead
-                            + " keep this inbox's event and continue after it, acknowledge the flow. The producer's event then has no effect here, even if it is an erasure."
+                            + " keep this inbox's event and continue after it, acknowledge the flow. The producer's event then has no effect here, unless it is an erasure."
                         : lead
                             + " continue without the producer's event, post a placeholder with a new event_id for seq %d to this source's /inbox, then acknowledge the flow."
                                 .formatted(parked.seq())));

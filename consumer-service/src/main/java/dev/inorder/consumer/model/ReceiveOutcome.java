@@ -37,7 +37,11 @@ public sealed interface ReceiveOutcome {
   record IdConflict(Event event, Difference difference) implements ReceiveOutcome {}
 
   /** The event's place in its flow is held by another event. */
-  record SequenceConflict(Event event, EventId holder) implements ReceiveOutcome {}
+  record SequenceConflict(Event event, EventId holder, boolean isErased) implements ReceiveOutcome {
+    public SequenceConflict(Event event, EventId holder) {
+      this(event, holder, /* isErased= */ false);
+    }
+  }
 
   /** Too much waits in the inbox already, and this is not the next step of its flow. */
   record InboxFull(EventId eventId) implements ReceiveOutcome {}

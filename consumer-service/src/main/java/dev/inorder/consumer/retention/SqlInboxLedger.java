@@ -1,5 +1,6 @@
 package dev.inorder.consumer.retention;
 
+import dev.inorder.consumer.apply.ApplyEvent;
 import dev.inorder.consumer.apply.SqlApplier;
 import dev.inorder.consumer.store.BaseTable;
 import dev.inorder.consumer.store.ProjectionTable;
@@ -14,6 +15,7 @@ import dev.inorder.flowtypes.retention.Prefix;
 import dev.inorder.flowtypes.retention.SqlCuts;
 import dev.inorder.flowtypes.retention.SqlLedger;
 import dev.inorder.flowtypes.retention.StoredStep;
+import dev.inorder.kit.service.Loop;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Dialect;
 import dev.inorder.storage.Snapshot;
@@ -202,13 +204,38 @@ public record SqlInboxLedger(
   }
 
   @Override
-  public void finish(FlowId flow) {
-    applier.committed(
+  public void beginErasure(FlowId flow) {
+    boolean hasMore = !database.read(view -> SqlLateEvents.waiting(view, flow)).isEmpty();
+    while (hasMore) {
+      Loop.endStepIfClosed();
+      hasMore = database.write(tx -> SqlLateEvents.evict(tx, flow, clock.instant()));
+    }
+  }
+
+  @Override
+  public void reopenErasures() {
+    for (var flow : database.read(SqlLateEvents::overlooked)) {
+      database.write(tx -> {
+        ErasureTable.reopen(tx, flow, clock.instant());
+        return flow;
+      });
+    }
+  }
+
+  /** The second step begins another erasure, if one follows. */
+  @Override
+  public boolean finish(FlowId flow) {
+    Optional<ApplyEvent.Round> applied =
         database.write(tx -> {
+          if (SqlLateEvents.exist(tx, flow)) {
+            return Optional.empty();
+          }
           ErasureTable.finish(tx, flow, clock.instant());
-          var round = applier.apply(tx, List.of(flow), 1);
+          var round = applier.apply(tx, List.of(flow), 2);
           tx.defer(DELETE_LEFT_EFFECT, flow.value());
-          return round;
-        }));
+          return Optional.of(round);
+        });
+    applied.ifPresent(applier::committed);
+    return applied.isPresent();
   }
 }

@@ -15,6 +15,7 @@ import dev.inorder.event.Base;
 import dev.inorder.event.Event;
 import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
+import dev.inorder.types.FlowType;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +58,9 @@ record PageRule(Feed.Page page, List<ParkedFlow> requested, StoredFlows stored, 
               Optional.ofNullable(plan.ends().get(flow)),
               Math.max(entry.seq() - 1, Math.min(entry.seq(), kept)));
       plan.ends().put(flow, end);
-      if (kept > 0 && entry.seq() <= Math.min(kept, end.seq())) {
+      if (isErasure(entry)
+          ? isErasedOtherwise(entry)
+          : kept > 0 && entry.seq() <= Math.min(kept, end.seq())) {
         continue;
       }
       // A reader from now fetches a flow's earlier events for its state, but hides them from
@@ -83,6 +86,20 @@ record PageRule(Feed.Page page, List<ParkedFlow> requested, StoredFlows stored, 
         .flatMap(flow -> flow.event().stream())
         .forEach(event -> plan.conflictTimes().put(event, Provenance.ALWAYS));
     return plan;
+  }
+
+  /** No acknowledgement gives up an erasure. */
+  private static boolean isErasure(Feed.Entry entry) {
+    return entry.event().filter(event -> event.kind().isErasure()).isPresent();
+  }
+
+  /** Whether the inbox has applied another erasure, at the seq of this one or later. */
+  private boolean isErasedOtherwise(Feed.Entry erasure) {
+    var flow = stored.projections.get(erasure.flow());
+    return flow != null
+        && flow.standing().equals(FlowType.ERASED)
+        && (flow.lastSeq() > erasure.seq()
+            || (flow.lastSeq() == erasure.seq() && flow.history().contradicts(erasure.history())));
   }
 
   /** A parked flow's events are fetched by seq, and an erasure needs a flow to erase. */

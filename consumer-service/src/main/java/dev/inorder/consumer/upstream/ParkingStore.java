@@ -15,6 +15,7 @@ import dev.inorder.event.FlowId;
 import dev.inorder.event.History;
 import dev.inorder.event.InboxState;
 import dev.inorder.event.Intervention;
+import dev.inorder.flowtypes.retention.ErasureTable;
 import dev.inorder.storage.Database;
 import dev.inorder.storage.Snapshot;
 import dev.inorder.storage.Transaction;
@@ -55,6 +56,12 @@ public record ParkingStore(Database database, InstantSource clock) {
       return new Intervention.NotApplicable(
           "no_conflict", "flow %s has no conflict. %s".formatted(parked.flow(), parked.detail()));
     }
+    if (ErasureTable.find(tx, parked.flow()).filter(own -> !own.isDone()).isPresent()) {
+      return new Intervention.NotApplicable(
+          "no_conflict",
+          "flow %s is being erased here, and continues once its subscriptions have handled its events"
+              .formatted(parked.flow()));
+    }
     long seq =
         parked.reason() == ParkedFlow.Reason.DIVERGED && parked.seq() > 1
             ? parked.seq() - 1
@@ -72,7 +79,7 @@ public record ParkingStore(Database database, InstantSource clock) {
             "acknowledged",
             own.get(),
             ("This inbox keeps its events up to seq %d. The producer's later events follow, and their history is no longer compared."
-                    + " Each further seq that this inbox has used conflicts again. If the event that is given up is an erasure, the payloads stay here.")
+                    + " Each further seq that this inbox has used conflicts again. An erasure is not given up.")
                 .formatted(seq));
     if (request.takesEffect(outcome)) {
       OperatorActionTable.addOnEvent(

@@ -40,7 +40,9 @@ record Fold(long seq, Standing standing, History history, Optional<String> type)
   Optional<Fold> after(Event event, StoredTypes types) {
     if (event.kind().isErasure()) {
       // A consumer applies it even without the type's definition.
-      return after(event, FlowType.UNREGISTERED, 0);
+      // Its own erasure may be a flow's first event.
+      return new Fold(seq, standing, history, seq == 0 ? event.kind().type() : type)
+          .after(event, FlowType.UNREGISTERED, 0);
     }
     return types
         .of(event.kind())

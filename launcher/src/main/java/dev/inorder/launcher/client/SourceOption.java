@@ -22,6 +22,10 @@ public final class SourceOption {
           "One of the consumer's sources: an upstream's name, or a producer's ID. Default: the producer's, or the only upstream.")
   private Optional<String> source = Optional.empty();
 
+  public boolean isGiven() {
+    return source.isPresent();
+  }
+
   /** The parameter for the consumer's routes, if one is needed. */
   public Optional<String> orProducers(Servers servers) {
     return source.map(text -> resolve(text, servers)).or(servers::source);

@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.inorder.launcher.client.ClientCommand;
 import dev.inorder.launcher.client.ClientCommand.ActorOption;
+import dev.inorder.launcher.client.Confirmation;
 import dev.inorder.launcher.client.Query;
+import dev.inorder.launcher.client.SourceOption;
 import dev.inorder.launcher.flow.DeletionText;
 import dev.inorder.launcher.flow.ReceivedFlow;
 import dev.inorder.launcher.terminal.CommandFailed;
@@ -53,6 +55,22 @@ public final class EraseCommand extends ClientCommand {
   @Option(names = "--dry-run", description = "Show the result without changing anything.")
   private boolean isDryRun;
 
+  @Option(
+      names = "--at-consumer",
+      description =
+          "Erase the flow only at the consumer, because its producer is gone or lacks it.")
+  private boolean isAtConsumer;
+
+  @Mixin private SourceOption source = new SourceOption();
+
+  @Option(
+      names = {"-y", "--yes"},
+      description = "With --at-consumer: do not ask first.")
+  private boolean isConfirmed;
+
+  /** The consumer's route, once the erasure has gone there. */
+  private Optional<Query> atConsumer = Optional.empty();
+
   @Option(names = "--wait", description = "Wait until the flow is erased everywhere.")
   private boolean waits;
 
@@ -79,6 +97,10 @@ public final class EraseCommand extends ClientCommand {
   }
 
   private void checkOptions() {
+    if (source.isGiven() && !isAtConsumer) {
+      throw wrongUse(
+          "--source needs --at-consumer; without it, the producer erases the flow everywhere");
+    }
     if (waits && isDryRun) {
       throw wrongUse("--wait cannot be used with --dry-run, which erases nothing");
     }
@@ -95,12 +117,48 @@ public final class EraseCommand extends ClientCommand {
   }
 
   private JsonNode send() {
-    var query = Query.of("/flows/", flow).below("/erase");
-    try {
-      return servers.producer().post(query, actor.request(reason).put("dry_run", isDryRun)).body();
-    } catch (CommandFailed e) {
-      throw e.isNotFound() ? explainNotFound(e) : e;
+    if (isAtConsumer) {
+      return sendToConsumer(source.orProducers(servers), new Confirmation(output, isConfirmed));
     }
+    try {
+      return servers.producer().post(Query.of("/flows/", flow).below("/erase"), request()).body();
+    } catch (CommandFailed e) {
+      if (!e.isNotFound()) {
+        throw e;
+      }
+      // The producer has just said that it lacks the flow, so there is nothing to confirm.
+      return sendToConsumer(
+          ownSourceWithFlow().orElseThrow(() -> explainNotFound(e)).key(),
+          new Confirmation(output, /* isGiven= */ true));
+    }
+  }
+
+  /** The consumer's source for this producer's events, if it has anything of the flow. */
+  private Optional<SourceOption.Source> ownSourceWithFlow() {
+    try {
+      var own =
+          servers.knowsConsumer() ? servers.ownSource() : Optional.<SourceOption.Source>empty();
+      own.ifPresent(found ->
+          servers.consumer().post(consumerRoute(found.key()), request().put("dry_run", true)));
+      return own;
+    } catch (CommandFailed e) {
+      // A producer can be used without a consumer.
+      return Optional.empty();
+    }
+  }
+
+  private JsonNode sendToConsumer(Optional<String> key, Confirmation confirmation) {
+    var route = consumerRoute(key);
+    atConsumer = Optional.of(route);
+    return confirmation.send(request(), body -> servers.consumer().post(route, body).body());
+  }
+
+  private Query consumerRoute(Optional<String> key) {
+    return Query.of("/projection/", flow).below("/erase").with("source", key);
+  }
+
+  private ObjectNode request() {
+    return actor.request(reason).put("dry_run", isDryRun);
   }
 
   private CommandFailed explainNotFound(CommandFailed failure) {
@@ -108,7 +166,7 @@ public final class EraseCommand extends ClientCommand {
         .findFirst()
         .map(received ->
             failure.behind(
-                "flow %s was received from %s, so erase it there"
+                "flow %s was received from %s, so erase it there, or with --at-consumer if that has lost it"
                     .formatted(flow, received.source())))
         .orElse(failure);
   }
@@ -127,6 +185,10 @@ public final class EraseCommand extends ClientCommand {
   /** The erasure is committed, so a producer that restarts meanwhile does not end the wait. */
   private Optional<CommandFailed> refresh(ObjectNode response) {
     try {
+      if (atConsumer.isPresent()) {
+        response.setAll((ObjectNode) servers.consumer().post(atConsumer.get(), request()).body());
+        return Optional.empty();
+      }
       var found = servers.producer().get(Query.of("/flows/", flow));
       if (!found.has("erasure")) {
         throw CommandFailed.refused(
@@ -161,7 +223,7 @@ public final class EraseCommand extends ClientCommand {
       lines.add("It waits for:");
       lines.addAll(DeletionText.holds(response.path("held_by"), output.terminal()));
     }
-    if (!isDryRun && !isErased(response)) {
+    if (!isDryRun && !isErased(response) && atConsumer.isEmpty()) {
       lines.addAll(
           List.of("To see its progress:", Hint.command("explain", flow, servers.options())));
     }

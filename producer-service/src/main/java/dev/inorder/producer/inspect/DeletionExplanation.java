@@ -189,9 +189,9 @@ final class DeletionExplanation {
         Holder.OPERATOR,
         seq,
         Optional.empty(),
-        "The erasure at seq %d was acknowledged as a conflict, so %s has another event there and keeps the flow's payloads."
+        "The erasure at seq %d was acknowledged as a conflict, so %s may still have the flow's payloads."
             .formatted(seq, keeper.name().isEmpty() ? "the consumer" : "reader " + keeper.name()),
-        "Restore that consumer to before its conflicting event, or replace it with an empty one.",
-        "The acknowledgement lapses, and the erasure is delivered.");
+        "Run ./inorder erase for this flow again.",
+        "The erasure is appended at the next seq, and delivered.");
   }
 }

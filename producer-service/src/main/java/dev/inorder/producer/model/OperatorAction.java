@@ -29,7 +29,9 @@ public record OperatorAction(
     public int backlogChange() {
       return switch (action) {
         case REDELIVER -> entry.accepted() ? 1 : 0;
-        case ACKNOWLEDGE -> -1;
+        // An erasure is appended again.
+        case ACKNOWLEDGE ->
+            entry.intact().filter(event -> event.kind().isErasure()).isPresent() ? 0 : -1;
         case REPAIR -> 0;
       };
     }

@@ -11,6 +11,7 @@ import dev.inorder.event.Intervention.NotApplicable;
 import dev.inorder.event.Intervention.NotFound;
 import dev.inorder.event.Intervention.Outcome;
 import dev.inorder.flowtypes.FlowTypeTable;
+import dev.inorder.flowtypes.retention.ErasureTable;
 import dev.inorder.producer.model.BuiltInFlow;
 import dev.inorder.producer.model.OperatorAction.OutboxAction;
 import dev.inorder.producer.model.OperatorAction.Released;
@@ -18,6 +19,7 @@ import dev.inorder.producer.model.OperatorAction.Retried;
 import dev.inorder.producer.model.OperatorAction.RetryFilter;
 import dev.inorder.producer.model.OutboxEntry;
 import dev.inorder.producer.relay.SqlOutbox;
+import dev.inorder.producer.retention.ErasureStore;
 import dev.inorder.producer.store.AcknowledgedTable;
 import dev.inorder.producer.store.DivergedTable;
 import dev.inorder.producer.store.FlowBaseTable;
@@ -46,9 +48,15 @@ public record OutboxInterventionStore(
   /** Events in one bulk retry. */
   public static final int RETRY_LIMIT = 500;
 
+  private static final String IS_RESTORED =
+      "SELECT 1 FROM epoch WHERE restored_at IS NOT NULL AND number = (SELECT max(number) FROM epoch)";
+
   private record Written<T>(T result, List<Released> released) {}
 
-  /** Gives up delivering an event in whose place the consumer has applied another. */
+  /**
+   * Gives up delivering an event in whose place the consumer has applied another. An erasure is
+   * appended again.
+   */
   public Outcome acknowledge(EventId event, Intervention request) {
     return write(tx -> {
       var found = OutboxTable.find(tx, event);
@@ -61,6 +69,10 @@ public record OutboxInterventionStore(
       AcknowledgedTable.add(tx, entry);
       QuarantineTable.remove(tx, List.of(event));
       DivergedTable.remove(tx, entry.flowId());
+      if (isErasure(tx, entry)) {
+        ErasureStore.append(
+            tx, FlowTable.find(tx, entry.flowId()).orElseThrow(), request.by(), clock.instant());
+      }
       return audited(tx, outcome, new Released(entry, request.by(), OutboxAction.ACKNOWLEDGE));
     });
   }
@@ -116,10 +128,28 @@ public record OutboxInterventionStore(
                   + " If that event is applied at another seq, first post a placeholder event with a new event_id to /inbox")
               .formatted(entry.seq(), entry.flowId()));
     }
-    return new Done(
-        "acknowledged",
-        entry,
-        "The consumer's event is kept, and this one stays unaccepted. Later events are delivered.");
+    if (!isErasure(view, entry)) {
+      return new Done(
+          "acknowledged",
+          entry,
+          "The consumer's event is kept, and this one stays unaccepted. Later events are delivered.");
+    }
+    return view.exists(IS_RESTORED)
+        ? new NotApplicable(
+            "resume_first",
+            "%s is an erasure, which a restored producer cannot append again; resume it first"
+                .formatted(entry.eventId()))
+        : new Done(
+            "acknowledged",
+            entry,
+            "The consumer has another event in the erasure's place, so the erasure is appended again at seq %d."
+                .formatted(entry.seq() + 1));
+  }
+
+  private static boolean isErasure(Snapshot view, OutboxEntry entry) {
+    return ErasureTable.find(view, entry.flowId())
+        .filter(erasure -> erasure.seq() == entry.seq())
+        .isPresent();
   }
 
   private Written<Outcome> audited(Transaction tx, Outcome outcome, Released act) {

@@ -40,7 +40,14 @@ public record ErasureStore(Database database, InstantSource clock, BooleanSuppli
       ) AS stored\
       """;
 
-  private static final String SIGN = "UPDATE erasure SET actor = ?, reason = ? WHERE flow_id = ?";
+  private static final String SIGN =
+      "UPDATE erasure SET actor = ?, reason = ?, audited = 0 WHERE flow_id = ?";
+
+  private static final String IS_ACKNOWLEDGED =
+      """
+      SELECT 1 FROM acknowledged WHERE flow_id = ?1 AND seq = ?2
+      UNION ALL SELECT 1 FROM reader_decision WHERE flow_id = ?1 AND seq = ?2 AND act = 'acknowledge'\
+      """;
 
   private static final String UNAUDITED =
       """
@@ -52,7 +59,10 @@ public record ErasureStore(Database database, InstantSource clock, BooleanSuppli
 
   private record Request(String flow, Instant at, Signature by) {}
 
-  /** Appends a flow's erasure, unless it has one or the request is a dry run. */
+  /**
+   * Appends a flow's erasure, unless it has one or the request is a dry run. One that was
+   * acknowledged as a conflict does not count, because a consumer has another event in its place.
+   */
   public Outcome erase(FlowId flow, Intervention request) {
     var outcome = database.writeReadCommitted(tx -> erase(tx, flow, request));
     audit(database);
@@ -98,36 +108,43 @@ public record ErasureStore(Database database, InstantSource clock, BooleanSuppli
     if (flow.isEmpty()) {
       return new NotFound();
     }
-    var type = flow.get().type();
-    if (type.isEmpty()) {
+    if (flow.get().type().isEmpty()) {
       return new BuiltIn();
     }
     var known = ErasureTable.find(tx, id);
-    if (known.isPresent()) {
+    if (known.isPresent() && !tx.exists(IS_ACKNOWLEDGED, id.value(), known.get().seq())) {
       return new Ordered(known.get().seq(), 0, 0, List.of());
     }
     if (isRestored.getAsBoolean()) {
       return new Restored();
     }
+    if (request.isDryRun()) {
+      return new Ordered(flow.get().seq() + 1, 0, 0, List.of());
+    }
+    var step = append(tx, flow.get(), request.by(), clock.instant());
+    return new Ordered(step.event().seq(), 0, 0, List.of(step));
+  }
+
+  /** Appends an erasure to a flow that has a type. */
+  public static AdvanceOutcome.Committed append(
+      Transaction tx, Flow flow, Signature by, Instant now) {
     var event =
         new Event(
             new EventId(UUID.randomUUID().toString()),
-            id,
-            flow.get().seq() + 1,
-            Kind.erasure(type.get()),
+            flow.id(),
+            flow.seq() + 1,
+            Kind.erasure(flow.type().orElseThrow()),
             1,
             Data.EMPTY);
-    if (request.isDryRun()) {
-      return new Ordered(event.seq(), 0, 0, List.of());
-    }
     var step =
         new AdvanceOutcome.Committed(
             event,
-            new Flow(id, event.seq(), FlowType.ERASED, History.START.then(event), type),
+            new Flow(
+                flow.id(), event.seq(), FlowType.ERASED, History.START.then(event), flow.type()),
             Optional.empty());
-    SqlFlows.append(tx, List.of(step), clock.instant());
-    tx.changeOne(SIGN, request.by().actor(), request.by().reason(), id.value());
-    return new Ordered(event.seq(), 0, 0, List.of(step));
+    SqlFlows.append(tx, List.of(step), now);
+    tx.changeOne(SIGN, by.actor(), by.reason(), flow.id().value());
+    return step;
   }
 
   /** The result of a request, in the order of the checks. */

@@ -180,7 +180,7 @@ public record SqlOutboxLedger(Database database, InstantSource clock, SqlOutboxH
   }
 
   @Override
-  public void beginErasures() {
+  public void beginErasure(FlowId flow) {
     ErasureStore.audit(database);
   }
 
@@ -191,8 +191,8 @@ public record SqlOutboxLedger(Database database, InstantSource clock, SqlOutboxH
   }
 
   @Override
-  public void finish(FlowId flow) {
-    database.write(tx -> {
+  public boolean finish(FlowId flow) {
+    return database.write(tx -> {
       ErasureTable.finish(tx, flow, clock.instant());
       return true;
     });

@@ -115,7 +115,7 @@ public final class DeletionStore {
    */
   public Erased erase(FlowId flow) {
     var ledger = ledgers.get();
-    ledger.beginErasures();
+    ledger.beginErasure(flow);
     if (database.read(view -> erasable(view, ledger, flow)).isEmpty()) {
       return new Erased(0, false);
     }
@@ -134,10 +134,15 @@ public final class DeletionStore {
 
   /**
    * Removes what is left in the file of flows that have no such events, and ends their erasures.
+   * Returns those that have ended.
    */
-  public void finish(List<FlowId> flows) {
+  public List<FlowId> finish(List<FlowId> flows) {
     database.scrub();
-    flows.forEach(ledgers.get()::finish);
+    return flows.stream().filter(ledgers.get()::finish).toList();
+  }
+
+  void reopenErasures() {
+    ledgers.get().reopenErasures();
   }
 
   public Totals totals() {

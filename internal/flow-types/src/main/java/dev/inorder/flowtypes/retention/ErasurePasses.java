@@ -27,6 +27,7 @@ final class ErasurePasses implements DeletionLoop.Work {
   private final List<FlowId> cleared = new ArrayList<>();
   private Optional<FlowId> listedUpTo = Optional.empty();
   private boolean wasIdle = true;
+  private boolean hasReopened;
   private Optional<Thread> finishing = Optional.empty();
   private boolean isCancelled;
 
@@ -37,6 +38,10 @@ final class ErasurePasses implements DeletionLoop.Work {
 
   @Override
   public Next step() {
+    if (!hasReopened) {
+      deletions.reopenErasures();
+      hasReopened = true;
+    }
     if (left.isEmpty() && cleared.isEmpty() && !list()) {
       return new Next(Duration.ZERO, IDLE_POLL);
     }
@@ -89,11 +94,10 @@ final class ErasurePasses implements DeletionLoop.Work {
     cleared.clear();
     setFinishing(Optional.of(Thread.currentThread()));
     try {
-      deletions.finish(flows);
+      deletions.finish(flows).forEach(listener::erased);
     } finally {
       setFinishing(Optional.empty());
     }
-    flows.forEach(listener::erased);
     return Duration.ofNanos(3 * (System.nanoTime() - start));
   }
 

@@ -28,6 +28,9 @@ public final class ErasureTable {
   private static final String FINISH =
       "UPDATE erasure SET erased_at = ? WHERE flow_id = ? AND erased_at IS NULL";
 
+  private static final String REOPEN =
+      "UPDATE erasure SET since = ?, erased_at = NULL WHERE flow_id = ? AND erased_at IS NOT NULL";
+
   private static final String CANCEL =
       "DELETE FROM erasure WHERE flow_id = ? AND seq = ? AND erased_at IS NULL";
 
@@ -54,6 +57,11 @@ public final class ErasureTable {
 
   public static void finish(Transaction tx, FlowId flow, Instant now) {
     tx.defer(FINISH, now.toEpochMilli(), flow.value());
+  }
+
+  /** Has a finished erasure run again. */
+  public static void reopen(Transaction tx, FlowId flow, Instant now) {
+    tx.defer(REOPEN, now.toEpochMilli(), flow.value());
   }
 
   /** Forgets an unfinished erasure whose event is removed. */

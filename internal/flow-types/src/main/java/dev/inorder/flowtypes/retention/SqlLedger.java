@@ -40,8 +40,14 @@ public interface SqlLedger {
    * Writes what an erasure needs before its events are deleted. This is called outside
    * transactions.
    */
-  default void beginErasures() {}
+  void beginErasure(FlowId flow);
 
-  /** Ends an erasure whose payloads are gone, in a transaction of its own. */
-  void finish(FlowId flow);
+  /** Starts again the finished erasures that have left payloads. */
+  default void reopenErasures() {}
+
+  /**
+   * Ends an erasure whose payloads are gone, in a transaction of its own. Returns false if more
+   * have arrived.
+   */
+  boolean finish(FlowId flow);
 }

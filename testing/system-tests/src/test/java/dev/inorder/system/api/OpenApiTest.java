@@ -62,6 +62,10 @@ class OpenApiTest {
       inspection.ask(Asked.read("consumer-upstreams.requests"));
       subscribe(database, inspection);
       changeTopic(new ScratchTopic(broker, "shop").create(), inspection);
+      var erase =
+          "POST /projection/door:1/erase {\"actor\":\"anna\",\"reason\":\"ticket 42\"%s} -> %s";
+      ask(inspection, erase.formatted("", "409 confirmation_required"));
+      ask(inspection, erase.formatted(",\"force\":true", "200 erasing"));
       breakDown(database, inspection);
       compare(inspection);
     }

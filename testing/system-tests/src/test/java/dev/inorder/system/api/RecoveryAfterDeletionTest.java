@@ -163,6 +163,50 @@ class RecoveryAfterDeletionTest extends CommandStack {
   }
 
   @Test
+  void acknowledgedErasureIsAppendedAgainUntilTheConsumerTakesIt() throws Exception {
+    advance("L", "L1", "log.noted", "");
+    awaitJson(consumer, "/projection/L", "'last_seq':1");
+    for (int seq : List.of(2, 3, 7)) {
+      postMarked("L", seq);
+    }
+    awaitJson(consumer, "/projection/L", "'last_seq':3");
+    run(producer, "erase L --reason=r").ok();
+
+    for (int seq : List.of(2, 3)) {
+      var erasure =
+          json(producer, "/outbox?flow_id=L&after_seq=" + (seq - 1))
+              .at("/items/0/event/event_id")
+              .asText();
+      await()
+          .until(
+              () -> act(producer, "/outbox/" + erasure + "/acknowledge", ""),
+              response -> response.contains("appended again at seq " + (seq + 1)));
+    }
+
+    awaitJson(producer, "/flows/L", "'erasure':'erased'");
+    assertThat(stored(PRODUCER) + stored(CONSUMER)).doesNotContain(MARKER);
+    check().exit(0);
+  }
+
+  @Test
+  void eraseGoesToTheConsumerIfTheProducerLacksTheFlow() throws Exception {
+    advance("L", "L1", "log.noted", "");
+    awaitJson(consumer, "/projection/L", "'last_seq':1");
+    postMarked("X", 1);
+    awaitJson(consumer, "/projection/X", "'last_seq':1");
+
+    assertThat(run(producer, "erase X --reason=r --wait").ok()).contains("erased at this consumer");
+
+    assertThat(stored(CONSUMER)).doesNotContain(MARKER);
+  }
+
+  private void postMarked(String flow, int seq) {
+    var event =
+        "{'flow_id':'%s','event_id':'foreign%d','seq':%<d,'schema':1,'kind':'log.noted','payload':{'mail':'%s'}}";
+    assertThat(postJson(consumer, "/inbox", event.formatted(flow, seq, MARKER))).startsWith("202");
+  }
+
+  @Test
   void seqThatIsUsedAgainIsQuarantinedAlthoughTheRollbackIsUnnoticed() throws Exception {
     loseOldEvent();
     advance("D", "new", "door.opened", "");

@@ -30,7 +30,8 @@ import java.util.stream.Stream;
  */
 public final class RecordedSession {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Pattern SENTENCE = Pattern.compile(".*/(title|detail|why|moved_by|then)");
+  private static final Pattern SENTENCE =
+      Pattern.compile(".*/(title|detail|why|advice|moved_by|then)");
   private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z");
   private static final Pattern METRIC = Pattern.compile("# TYPE (\\S+) (\\S+)");
 

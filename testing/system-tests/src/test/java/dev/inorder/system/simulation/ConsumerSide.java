@@ -121,7 +121,7 @@ final class ConsumerSide implements AutoCloseable {
       case Accepted(var event) -> json(outcome, event.eventId() + "", event.digest().value());
       case Duplicate(var event, var digest, var state) -> json(outcome, event + "", digest.value());
       case IdConflict(var event, var difference) -> json(outcome, event.eventId() + "", "");
-      case SequenceConflict(var event, var holder) -> json(outcome, event.eventId() + "", "");
+      case SequenceConflict(var event, var holder, _) -> json(outcome, event.eventId() + "", "");
       case InboxFull(var event) -> json(outcome, event + "", "");
       case InvalidEvent ignored -> throw new IllegalStateException("a stored body is no event");
     };
