@@ -17,8 +17,6 @@ import java.util.stream.Stream;
  */
 public record Registration(Result result, String detail) {
   private static final int NAMED_DIFFERENCES = 5;
-  private static final String REMOVAL_REMEDY =
-      "; put back what was removed (inorder types show %s prints the stored definition), and either stop appending it or give new flows a type with another name";
 
   /** What happens to the stored definition. */
   public enum Result implements Word {
@@ -124,9 +122,14 @@ public record Registration(Result result, String detail) {
             "has events, so it allows only additions: "
                 + differences
                 + remedy
-                + (lost.stream().allMatch(rule -> next.rules().containsKey(rule.getKey()))
-                    ? ""
-                    : REMOVAL_REMEDY.formatted(next.name())));
+                + removalRemedy(stored, next));
+  }
+
+  private static String removalRemedy(FlowType stored, FlowType next) {
+    return next.rules().keySet().containsAll(stored.rules().keySet())
+        ? ""
+        : "; put back what was removed (inorder types show %s prints the stored definition), and either stop appending it or give new flows a type with another name"
+            .formatted(next.name());
   }
 
   private static String changedTimeouts(FlowType stored, FlowType next) {

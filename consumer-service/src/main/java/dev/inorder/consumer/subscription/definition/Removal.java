@@ -1,8 +1,7 @@
 package dev.inorder.consumer.subscription.definition;
 
-import dev.inorder.storage.Dialect;
-import dev.inorder.storage.Snapshot;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * A subscription from a file is paused while the file of no running replica has it. It keeps its
@@ -21,15 +20,11 @@ public final class Removal {
 
   /** The subscriptions to pause or to resume. Other pauses are left alone. */
   static List<Subscription> pending(
-      Snapshot view, List<Subscription> stored, List<Definition> own) {
+      List<Subscription> stored, List<Definition> own, Predicate<String> isInAnyFile) {
+    var isInFile = isInAnyFile.or(own.stream().map(Definition::name).toList()::contains);
     return stored.stream()
         .filter(Subscription::isDeclared)
-        .filter(each -> isInFile(view, each.name(), own) ? hasPaused(each) : each.pause().isEmpty())
+        .filter(each -> isInFile.test(each.name()) ? hasPaused(each) : each.pause().isEmpty())
         .toList();
-  }
-
-  private static boolean isInFile(Snapshot view, String name, List<Definition> own) {
-    return own.stream().anyMatch(each -> each.name().equals(name))
-        || (view.dialect() == Dialect.POSTGRES && ReplicaKindsTable.isInAnyFile(view, name));
   }
 }

@@ -218,11 +218,11 @@ public final class SubscriptionStore {
    * @return those subscriptions, as they were before
    */
   public List<Subscription> followFiles(List<Definition> own) {
-    if (database.read(view -> Removal.pending(view, list(view, ""), own)).isEmpty()) {
+    if (database.read(view -> removedOrReturned(view, own)).isEmpty()) {
       return List.of();
     }
     return database.write(tx -> {
-      var changed = Removal.pending(tx, list(tx, ""), own);
+      var changed = removedOrReturned(tx, own);
       for (var each : changed) {
         if (Removal.hasPaused(each)) {
           resume(tx, each, new Signature("consumer-service", "it is back in its file"));
@@ -232,6 +232,13 @@ public final class SubscriptionStore {
       }
       return changed;
     });
+  }
+
+  private static List<Subscription> removedOrReturned(Snapshot view, List<Definition> own) {
+    return Removal.pending(
+        list(view, ""),
+        own,
+        name -> view.dialect() == Dialect.POSTGRES && ReplicaKindsTable.isInAnyFile(view, name));
   }
 
   /** Notes on PostgreSQL that this replica has stopped. */
