@@ -86,6 +86,53 @@ def test_added_kind_gets_the_events_between_subscribe_and_the_start(
     assert seen == [f"job.{name}.new"]
 
 
+def test_kind_that_is_added_after_its_event_gets_it(worker, db, append, name, consumer, eventually):
+    db.execute("SELECT inbox.subscribe(%s, %s)", [name, [f"job.{name}.old"]])
+    append("new")
+    eventually(lambda: consumer.get(f"/projection/{name}?source=app").is_success)
+    seen = []
+    worker.on(f"job.{name}.new")(lambda event: seen.append((event.kind, event.is_history)))
+
+    with worker:
+        eventually(lambda: seen)
+    assert seen == [(f"job.{name}.new", False)]
+
+
+def test_new_name_is_refused_until_the_worker_states_the_former_one(url, append, name, consumer, eventually):
+    seen = []
+
+    def named(subscription, **settings):
+        worker = inorder.Worker(url, subscription, **settings)
+        worker.on(f"job.{name}.*")(lambda event: seen.append(event.seq))
+        return worker
+
+    append("a")
+    with named(f"{name}_old"):
+        eventually(lambda: seen)
+    append("b")
+    with pytest.raises(Exception, match=f"subscription {name}_old has handled"):
+        named(name).subscribe()
+    with named(name, formerly=f"{name}_old"):
+        eventually(lambda: 2 in seen)
+
+    consumer.request("DELETE", f"/subscriptions/{name}_old", json={"force": True})
+    assert seen == [1, 2]
+
+
+def test_kind_that_never_arrives_is_an_outage_while_others_are_handled(worker, append, name, consumer, eventually):
+    kinds = [f"job.{name}.a", f"job.{name}.lacking"]
+    consumer.put(f"/subscriptions/{name}", json={"kinds": kinds[:1]}).raise_for_status()
+    seen = []
+    worker.on(*kinds)(lambda event: seen.append(event.seq))
+    append("a")
+
+    with worker:
+        eventually(lambda: seen)
+        assert f"{kinds[1]} is never called" in str(worker.outage)
+        consumer.put(f"/subscriptions/{name}", json={"kinds": kinds}).raise_for_status()
+        eventually(lambda: worker.outage is None)
+
+
 def test_subscribe_raises_without_a_handler_or_the_grant(url, name):
     worker = inorder.Worker(url.replace("user=app", "user=appender"), name)
     with pytest.raises(RuntimeError, match="needs a handler"):

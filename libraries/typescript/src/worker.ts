@@ -20,17 +20,20 @@ export interface WorkerOptions {
   pollIntervalMs?: number;
   /** How long running handlers may take after the stop: up to an hour. Default: 20,000. */
   shutdownTimeoutMs?: number;
-  /** Where the subscription starts if the worker creates it. Default: `beginning`. */
+  /** Where a new subscription or kind starts. Without it, stored events are handled only if they are recent and nobody has handled them. */
   start?: 'beginning' | 'now';
+  /** The name that the subscription had before, whose progress it takes over. */
+  formerly?: string;
   /** The consumer's schema. Default: `inbox`. */
   inbox?: string;
   /** Gets failures and outages. Default: `console.error`. */
   log?: (message: string, error?: unknown) => void;
 }
 
-const DEFAULTS: Required<WorkerOptions> = {
-  concurrency: 1, batchSize: 1, pollIntervalMs: 500, shutdownTimeoutMs: 20_000, start: 'beginning', inbox: 'inbox',
-  log: logToConsole,
+type Settings = WorkerOptions & Required<Omit<WorkerOptions, 'start' | 'formerly'>>;
+
+const DEFAULTS: Settings = {
+  concurrency: 1, batchSize: 1, pollIntervalMs: 500, shutdownTimeoutMs: 20_000, inbox: 'inbox', log: logToConsole,
 };
 const LIMITS = { concurrency: 256, batchSize: 1000, pollIntervalMs: 3_600_000, shutdownTimeoutMs: 3_600_000 };
 
@@ -45,7 +48,7 @@ const SUBSCRIBE_ATTEMPTS = 10;
 
 /** Handles a subscription's events, in order within each flow. What a handler writes through `db` happens once. */
 export class Worker<Source extends Orm | Pool = Pool> extends Handlers<TransactionOf<Source>> {
-  readonly #options: Required<WorkerOptions>;
+  readonly #options: Settings;
   readonly #config: ClientConfig;
   readonly #orm: Adapter<TransactionOf<Source>> | undefined;
   readonly #inbox: string;
@@ -58,6 +61,8 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
   #suspects = 0;
   #mustSubscribe = true;
   #subscribedAt = 0;
+  /** It names the handlers that no event can reach. */
+  #unreached: string | undefined;
 
   /** The worker opens its own connections. With `orm`, handlers run in that ORM's transactions, on its connections. */
   constructor(database: string | ClientConfig, subscription: string, { orm, ...options }: WorkerOptions & { orm?: Source } = {}) {
@@ -177,9 +182,9 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
       try {
         if (this.#mustSubscribe) await this.#subscribe(pool);
         const isIdle = !await this.#handleBatch(pool);
-        // A pooler can hide a restore or a failover.
-        if (performance.now() > this.#subscribedAt + 60_000) await this.#subscribe(pool);
-        const stops = [...this.stopped.values()];
+        // This renews the kinds, and a pooler can hide a restore or a failover.
+        if (performance.now() > this.#subscribedAt + (this.#unreached ? 5000 : 60_000)) await this.#subscribe(pool);
+        const stops = [this.#unreached, ...this.stopped.values()];
         if (this.outage && !stops.includes(this.outage)) this.#log('takes events again');
         [this.outage, backoff] = [stops.at(-1), 0];
         if (isIdle) await pause(this.#options.pollIntervalMs, woken);
@@ -199,11 +204,24 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
   async #subscribe(pool: Pool, { isRequired = false } = {}): Promise<void> {
     const warn = (notice: { message?: string }): void => this.#log(String(notice.message));
     await this.#transaction(guarded<PoolClient>(pool), async db => {
-      const signature = `${this.#inbox}.subscribe(text, text[], text)`;
-      if (!isRequired && !(await db.query("SELECT WHERE has_function_privilege($1, 'EXECUTE')", [signature])).rowCount) return;
-      const values = [this.subscription, [...this.routes.keys()], this.#options.start];
-      db.on('notice', warn);
-      await db.query(`SELECT ${this.#inbox}.subscribe($1, $2, $3)`, values).finally(() => db.off('notice', warn));
+      const mayCall = async (signature: string): Promise<boolean> => Boolean(
+        (await db.query("SELECT WHERE has_function_privilege(to_regprocedure($1), 'EXECUTE')", [`${this.#inbox}.${signature}`])).rowCount);
+      const values = [this.subscription, [...this.routes.keys()]];
+      if (isRequired || await mayCall('subscribe(text, text[], text)')) {
+        const { formerly, start } = this.#options;
+        const from = [formerly && `formerly:${formerly}`, start].filter(Boolean).join();
+        // The setting says that this worker renews its kinds, so that those which no worker has any more are removed.
+        await db.query("SELECT set_config('inorder.worker', $1, true)", [isRequired || this.#mustSubscribe ? 'starting' : 'running']);
+        db.on('notice', warn);
+        await db.query(`SELECT ${this.#inbox}.subscribe($1, $2${from && ', $3'})`, from ? [...values, from] : values)
+          .finally(() => db.off('notice', warn));
+      }
+      if (!isRequired && await mayCall('check_kinds(text, text[])')) {
+        const { rows } = await db.query<{ fault: string | null }>(`SELECT ${this.#inbox}.check_kinds($1, $2) AS fault`, values);
+        const fault = rows[0]?.fault ?? undefined;
+        if (fault && fault !== this.#unreached) this.#log(this.outage = fault);
+        this.#unreached = fault;
+      }
     });
     [this.#mustSubscribe, this.#subscribedAt] = [false, performance.now()];
   }

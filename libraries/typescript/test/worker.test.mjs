@@ -49,6 +49,38 @@ test('an added kind gets the events between subscribe and the start', async t =>
   assert.deepEqual(seen, [`job.${name}.new`]);
 });
 
+test('a new name is refused until the worker states the former one', async t => {
+  const old = setUp(t);
+  const seen = [];
+  const handling = made => made.worker.on(`job.${old.name}.*`, async event => seen.push(event.seq));
+  handling(old);
+  await old.add('a');
+  await old.runUntil(() => seen.length > 0);
+  await old.add('b');
+
+  await assert.rejects(handling(setUp(t)).subscribe(), new RegExp(`subscription ${old.name} has handled`));
+  const renamed = setUp(t, { formerly: old.name });
+  handling(renamed);
+  await renamed.runUntil(() => seen.includes(2));
+
+  assert.deepEqual(seen, [1, 2]);
+});
+
+test('a kind that never arrives is an outage while the others are handled', async t => {
+  const { name, worker, add } = setUp(t);
+  const kinds = [`job.${name}.a`, `job.${name}.lacking`];
+  await consumer('PUT', `/subscriptions/${name}`, { kinds: kinds.slice(0, 1) });
+  const seen = [];
+  worker.on(kinds, async event => seen.push(event.seq)).start();
+  t.after(() => worker.close());
+  await add('a');
+
+  await eventually(() => seen.length > 0);
+  assert.match(worker.outage, /lacking is never called/);
+  await consumer('PUT', `/subscriptions/${name}`, { kinds });
+  await eventually(() => worker.outage === undefined);
+});
+
 test('a handler is refused after subscribe', async t => {
   const { name, worker } = setUp(t);
   await worker.on(`job.${name}.a`, async () => undefined).subscribe();

@@ -27,8 +27,10 @@ _AS_JSON = f"""SELECT to_json(event)::text FROM (
         committed_at, traceparent, attempt, is_history, replayed_at
     FROM {MARK}, ({{}}) AS taken) AS event"""
 _FAIL = "SELECT {}.fail(:name, :flow_id, CAST(:seq AS bigint), :error, :source)"
-_MAY_SUBSCRIBE = "SELECT has_function_privilege(:function, 'EXECUTE')"
-_SUBSCRIBE = f"SELECT {{}}.subscribe(:name, :kinds, :start) FROM {MARK}"
+_MAY_CALL = "SELECT has_function_privilege(to_regprocedure(:function), 'EXECUTE')"
+# The setting says that this worker renews its kinds, so that those which no worker has any more are removed.
+_SUBSCRIBE = f"SELECT {{}}.subscribe(:name, :kinds{{}}) FROM {MARK}, set_config('inorder.worker', :state, true)"
+_CHECK_KINDS = f"SELECT {{}}.check_kinds(:name, :kinds) FROM {MARK}"
 _NO_SUBSCRIPTION = "42704"
 _SERIALIZATION_FAILURE = "40001"
 _SUBSCRIBE_TIMEOUT = 60
@@ -50,12 +52,13 @@ class Settings(TypedDict, total=False):
     batch_size: int
     poll_interval: float
     shutdown_timeout: float
-    start: Literal["beginning", "now"]
+    start: Literal["beginning", "now"] | None
+    formerly: str | None
     inbox: str
 
 
 _DEFAULTS = Settings(
-    concurrency=1, batch_size=1, poll_interval=0.5, shutdown_timeout=20, start="beginning", inbox="inbox"
+    concurrency=1, batch_size=1, poll_interval=0.5, shutdown_timeout=20, start=None, formerly=None, inbox="inbox"
 )
 
 
@@ -98,6 +101,7 @@ class BaseWorker(Handlers, ABC):
         self._run = self._new_run()
         self._suspects = 0  # This many events are taken singly, to find the one that failed a batch.
         self._must_subscribe, self._subscribed_at = True, 0.0
+        self._unreached: RuntimeError | None = None  # It names the handlers that no event can reach.
 
     @property
     def _inbox(self) -> str:
@@ -141,11 +145,12 @@ class BaseWorker(Handlers, ABC):
                 if self._must_subscribe:
                     await self._subscribe()
                 is_idle = not await self._handle_batch()
-                if time.monotonic() > self._subscribed_at + 60:  # A pooler can hide a restore or a failover.
+                # This renews the kinds, and a pooler can hide a restore or a failover.
+                if time.monotonic() > self._subscribed_at + (5 if self._unreached else 60):
                     await self._subscribe()
-                if self._outage and not self._stopped:
+                if self._outage and self._outage is not self._unreached and not self._stopped:
                     log.warning("%s: takes events again", self.subscription)
-                self._outage, backoff = None, 0
+                self._outage, backoff = self._unreached, 0
                 if is_idle and not run.stopping.is_set():
                     await self._wait(run.woken, self._settings["poll_interval"])
             except _Replaced:
@@ -166,9 +171,20 @@ class BaseWorker(Handlers, ABC):
         async with self._own.single() as own:
             own.on_notice(_log_notice)
             with self._watchdog.lease(own) as lease:
-                if (await query(own, _MAY_SUBSCRIBE, function=f"{self._inbox}.subscribe(text, text[], text)"))[0]:
-                    await self._call_subscribe(own, lease.mark)
+                if (await query(own, _MAY_CALL, function=f"{self._inbox}.subscribe(text, text[], text)"))[0]:
+                    await self._call_subscribe(own, lease.mark, "starting" if self._must_subscribe else "running")
+                if (await query(own, _MAY_CALL, function=f"{self._inbox}.check_kinds(text, text[])"))[0]:
+                    await self._check_kinds(own, lease.mark)
         self._must_subscribe, self._subscribed_at = False, time.monotonic()
+
+    async def _check_kinds(self, own: Native, mark: int) -> None:
+        values = {"name": self.subscription, "kinds": list(self._routes)}
+        [fault] = await query(own, _CHECK_KINDS.format(self._inbox), mark=mark, **values)
+        if not fault:
+            self._unreached = None
+        elif fault != str(self._unreached):
+            log.error("%s: %s", self.subscription, fault)
+            self._unreached = self._outage = RuntimeError(fault)
 
     async def _subscribe_now(self) -> None:
         """The watchdog runs only after a start, so this call has a time limit instead."""
@@ -181,16 +197,19 @@ class BaseWorker(Handlers, ABC):
             with self._timer(_SUBSCRIBE_TIMEOUT, own.cut):
                 while True:
                     try:
-                        return await self._call_subscribe(own, mark=0)
+                        return await self._call_subscribe(own, 0, "starting")
                     except Exception as error:
                         if time.monotonic() >= deadline:
                             raise TimeoutError(f"{self.subscription}: {_NO_RESPONSE}") from error
                         if sqlstate(error) != _SERIALIZATION_FAILURE:
                             raise
 
-    async def _call_subscribe(self, own: Native, mark: int) -> None:
-        values = {"name": self.subscription, "kinds": list(self._routes), "start": self._settings["start"]}
-        await query(own, _SUBSCRIBE.format(self._inbox), mark=mark, **values)
+    async def _call_subscribe(self, own: Native, mark: int, state: str) -> None:
+        values: dict[str, object] = {"name": self.subscription, "kinds": list(self._routes), "state": state}
+        formerly = self._settings["formerly"]
+        if start := ",".join(filter(None, [formerly and f"formerly:{formerly}", self._settings["start"]])):
+            values["start"] = start
+        await query(own, _SUBSCRIBE.format(self._inbox, ", :start" if start else ""), mark=mark, **values)
 
     async def _handle_batch(self) -> bool:
         """Returns whether there were events."""

@@ -63,7 +63,7 @@ class Worker(DjangoHandlers, ThreadWorker):
         super()._start()
 
     def _prepare(self) -> None:
-        autodiscover_modules("inorder_handlers")  # A kind that another app adds later would get no history.
+        autodiscover_modules("inorder_handlers")  # Other apps may add handlers, which is refused after the start.
         driver_for(connection(self.using), is_async=False)  # This refuses a wrong alias or engine.
 
     def _run_job(self, job: Job, run: Run) -> None:

@@ -43,7 +43,6 @@ import dev.inorder.kit.operations.ApiRoutes;
 import dev.inorder.kit.operations.KitTelemetry;
 import dev.inorder.kit.operations.OperationsRoutes;
 import dev.inorder.storage.service.DatabaseGauges;
-import dev.inorder.types.FlowType;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -70,11 +69,10 @@ public final class ConsumerService implements AutoCloseable {
    * What the process that hosts a service decides.
    *
    * @param workers wakes a subscription's worker in this process, and says whether there is one
-   * @param typesChanged runs after a source's flow type was stored, and must return at once
    */
-  public record Hosting(Listening listening, Predicate<String> workers, Runnable typesChanged) {
+  public record Hosting(Listening listening, Predicate<String> workers) {
     /** The hosting of a process that runs no application. */
-    public static final Hosting ALONE = new Hosting(Listening.AT_ONCE, ignored -> false, () -> {});
+    public static final Hosting ALONE = new Hosting(Listening.AT_ONCE, ignored -> false);
   }
 
   private ConsumerService(
@@ -127,8 +125,7 @@ public final class ConsumerService implements AutoCloseable {
             new ConsumerTelemetry(kit),
             runners,
             new DeletionTelemetry(kit),
-            new CompletableFuture<>(),
-            hosting.typesChanged());
+            new CompletableFuture<>());
     var first = SourcePipeline.open(settings.database(), shared);
     var store = new SubscriptionStore(first.database(), clock);
     var pipelines = new SourceRegistry<>(first, first::openBeside, store, kit.log());
@@ -146,6 +143,7 @@ public final class ConsumerService implements AutoCloseable {
               pipelines,
               first.engine.policy(),
               topics,
+              () -> pipelines.each(each -> each.types().list()).flatMap(List::stream).toList(),
               first.engine::activityOf,
               runners::changed);
       startSubscriptions(pipelines, subscriptions, shared, hosting.workers());
@@ -290,11 +288,6 @@ public final class ConsumerService implements AutoCloseable {
   /** Why fetching fails, for each upstream where it does. */
   public Map<Upstream, String> failingUpstreams() {
     return upstreams.failures();
-  }
-
-  /** The flow types of all usable sources. */
-  public List<FlowType> flowTypes() {
-    return pipelines.each(each -> each.types().list()).flatMap(List::stream).toList();
   }
 
   public Set<String> pausedSubscriptions() {

@@ -102,8 +102,7 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
       ConsumerTelemetry telemetry,
       SubscriptionRunners runners,
       DeletionTelemetry deletions,
-      CompletableFuture<Subscriptions> subscriptions,
-      Runnable typesChanged) {}
+      CompletableFuture<Subscriptions> subscriptions) {}
 
   static SourcePipeline open(Storage storage, Shared shared) {
     var engine = ConsumerEngine.open(storage, shared.settings, shared.clock, shared.kit::on);
@@ -308,7 +307,6 @@ final class SourcePipeline implements SourceRegistry.Pipeline {
     shared.kit.log().info(outcome.detail());
     if (outcome.isWritten()) {
       loop.ifPresent(ApplyLoop::lookAgain);
-      shared.typesChanged.run();
     }
   }
 

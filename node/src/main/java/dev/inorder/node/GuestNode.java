@@ -21,7 +21,6 @@ import dev.inorder.nodeapi.NodeMetric;
 import dev.inorder.nodeapi.PreparedNode;
 import dev.inorder.nodeapi.StartedNode;
 import dev.inorder.storage.service.Storage;
-import dev.inorder.types.FlowType;
 import io.micrometer.core.instrument.Gauge;
 import java.net.URI;
 import java.time.InstantSource;
@@ -33,8 +32,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** A running node, as the application that hosts it sees it. */
 final class GuestNode implements StartedNode {
@@ -47,15 +44,13 @@ final class GuestNode implements StartedNode {
   private final Node node;
   private final Storage storage;
   private final Listening listening;
-  private final KindWarnings warnings;
   private final GuestMetrics metrics;
   private final Function<Part, JavalinApp> apps;
 
   GuestNode(NodeSettings settings, KitTelemetry kit, NodeHost host, Listening listening) {
     this.listening = listening;
     storage = settings.producer().database();
-    warnings = new KindWarnings(host.kinds(), kit.log());
-    var hosting = new Hosting(listening, host.workers(), warnings::checkSoon);
+    var hosting = new Hosting(listening, host.workers());
     node =
         Loop.postponedUntil(
             started,
@@ -78,11 +73,6 @@ final class GuestNode implements StartedNode {
               case CONSUMER -> app(node.consumer.routes(), entrance, node.consumerKit);
               case CONSOLE -> app(node.console.routes(), entrance, kit);
             });
-    var own =
-        settings.producer().flowTypes().stream().flatMap(file -> file.type().stream()).toList();
-    Supplier<List<FlowType>> types =
-        () -> Stream.concat(own.stream(), node.consumer.flowTypes().stream()).toList();
-    var _ = started.thenRun(() -> warnings.start(types));
   }
 
   @Override

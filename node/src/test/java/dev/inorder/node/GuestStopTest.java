@@ -10,7 +10,6 @@ import dev.inorder.nodeapi.NodeHost;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -22,8 +21,7 @@ class GuestStopTest {
   void closeGivesUpAtTheDeadlineAndTheStopEndsWhileTheLockIsHeld() throws Exception {
     var url = PostgresServer.newDatabase("template1");
     Map<String, Object> file = Map.of("name", "orders", "database", url + "&socketTimeout=0");
-    var host =
-        new NodeHost(file, Optional.empty(), Optional.empty(), false, Set.of(), name -> false);
+    var host = new NodeHost(file, Optional.empty(), Optional.empty(), false, name -> false);
     var node = (GuestNode) new GuestSetup(host).start();
     node.applicationStarted();
 

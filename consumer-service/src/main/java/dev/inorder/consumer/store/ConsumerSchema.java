@@ -36,7 +36,8 @@ public final class ConsumerSchema {
               "sqlite/020-replay-control.sql",
               "sqlite/021-topics.sql",
               "sqlite/022-many-failures.sql",
-              "sqlite/023-previous-release.sql"));
+              "sqlite/023-previous-release.sql",
+              "sqlite/024-backfills.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -69,7 +70,8 @@ public final class ConsumerSchema {
               "postgres/024-topics.sql",
               "postgres/025-many-failures.sql",
               "postgres/026-previous-release.sql",
-              "postgres/027-confirmed-take.sql"),
+              "postgres/027-confirmed-take.sql",
+              "postgres/028-backfills.sql"),
           List.of(
               "position_raise",
               "position_refresh",
@@ -100,6 +102,10 @@ public final class ConsumerSchema {
               "subscription_audit",
               "subscription_create",
               "subscription_claim",
+              "subscription_start",
+              "subscription_rename",
+              "subscription_resembles",
+              "check_kinds",
               "subscription_delete",
               "subscription_guard",
               "subscribe",

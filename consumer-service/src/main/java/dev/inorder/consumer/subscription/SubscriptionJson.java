@@ -25,7 +25,7 @@ final class SubscriptionJson {
             .put("failing_flows", backlog.failingFlows())
             .put("arrived", backlog.arrived());
     definition.kinds().forEach(body.putArray("kinds")::add);
-    body.set("from", definition.fromJson());
+    definition.fromJson().ifPresent(from -> body.set("from", from));
     definition.webhook().ifPresent(webhook -> body.set("webhook", webhook(webhook)));
     definition.kafka().ifPresent(kafka -> body.set("kafka", kafka.json()));
     definition.roles().forEach(role -> body.withArrayProperty("roles").add(role));

@@ -133,23 +133,9 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
     var name = name(request);
     var body = JsonRequests.parse(request.json(Limits.BODY_BYTES));
     try {
-      var definition = DefinitionReader.read(name, body);
-      long history =
-          subscriptions
-              .find(name)
-              .map(old -> subscriptions.history(old, definition.kinds()))
-              .orElse(0L);
-      var result = subscriptions.put(definition);
-
-      var json = result(result.word(), name);
-      if (history > 0) {
-        json.put("stored_events", history)
-            .put(
-                "detail",
-                "the stored events of the added kinds are not queued; POST /subscriptions/%s/replay with those kinds queues them all. If GET /missed lists some, you can replay just those"
-                    .formatted(name));
-      }
-      return Response.json(result == SubscriptionStore.Result.CREATED ? 201 : 200, json);
+      var result = subscriptions.put(DefinitionReader.read(name, body));
+      return Response.json(
+          result == SubscriptionStore.Result.CREATED ? 201 : 200, result(result.word(), name));
     } catch (InvalidSubscription e) {
       throw new RequestRejected(JsonRequests.invalid(e.faults()));
     }

@@ -3,11 +3,11 @@ package dev.inorder.consumer.subscription;
 import static java.util.stream.Collectors.toMap;
 
 import dev.inorder.consumer.subscription.activity.Activity;
+import dev.inorder.consumer.subscription.definition.Backfills;
 import dev.inorder.consumer.subscription.definition.Backlog;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Handover;
 import dev.inorder.consumer.subscription.definition.InvalidSubscription;
-import dev.inorder.consumer.subscription.definition.KindPatterns;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore.Result;
@@ -17,6 +17,7 @@ import dev.inorder.consumer.subscription.queue.QueueStore;
 import dev.inorder.consumer.subscription.queue.Sources;
 import dev.inorder.consumer.subscription.topic.Topics;
 import dev.inorder.event.Signature;
+import dev.inorder.types.FlowType;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,12 +25,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
  * What users and operators can do with subscriptions, across all sources.
  *
+ * @param types the flow types of all usable sources
  * @param activity finds what may still handle events of a paused subscription
  * @param changed run after each committed change
  */
@@ -38,6 +41,7 @@ public record Subscriptions(
     Sources sources,
     Policy policy,
     Topics topics,
+    Supplier<List<FlowType>> types,
     Function<Subscription, List<Activity>> activity,
     Runnable changed) {
   private static final RandomGenerator IDS = new SecureRandom();
@@ -67,18 +71,6 @@ public record Subscriptions(
   /** The skipped events of all usable sources. */
   long skipped(Subscription subscription) {
     return sumOfOpenSources(queue -> queue.accounting(subscription).skipped(Optional.empty()));
-  }
-
-  /**
-   * Counts the stored events that a subscription has passed, and that its new kinds would have
-   * included.
-   */
-  long history(Subscription old, List<String> kinds) {
-    if (KindPatterns.coversAll(old.definition().kinds(), kinds)) {
-      return 0;
-    }
-    recordKinds(old);
-    return sumOfOpenSources(queue -> queue.accounting(old).history(kinds));
   }
 
   /** The sources that {@link #backlog} has to leave out. */
@@ -144,8 +136,10 @@ public record Subscriptions(
   private List<Result> put(List<Subscription> subscriptions) {
     List<Subscription> redirected = new ArrayList<>();
     List<Subscription> withOtherKinds = new ArrayList<>();
+    List<SubscriptionStore.Wanted> all = new ArrayList<>();
     for (var wanted : subscriptions) {
       var stored = stored(wanted.definition());
+      all.add(new SubscriptionStore.Wanted(wanted, admitKinds(wanted.definition(), stored)));
       stored
           .filter(old -> old.definition().hasOtherEndpointThan(wanted.definition()))
           .ifPresent(redirected::add);
@@ -154,7 +148,7 @@ public record Subscriptions(
           .ifPresent(withOtherKinds::add);
     }
     withOtherKinds.forEach(this::recordKinds);
-    var results = store.put(subscriptions, this::check);
+    var results = store.put(all, this::check);
     try {
       // Only a subscription that was just created is stored under the ID that it came with.
       Stream.concat(withOtherKinds.stream(), subscriptions.stream())
@@ -164,6 +158,16 @@ public record Subscriptions(
       changed.run();
     }
     return results;
+  }
+
+  /** Checks the kinds that a definition adds, and returns those that get stored events. */
+  private Backfills admitKinds(Definition wanted, Optional<Subscription> old) {
+    var added =
+        wanted.kinds().stream()
+            .filter(kind -> old.filter(own -> own.definition().matches(kind)).isEmpty())
+            .toList();
+    KindSpelling.check(wanted, added, added.isEmpty() ? List.of() : types.get());
+    return new StartRule(store, sources).decide(wanted, added, old);
   }
 
   /** The subscription that a definition would update or take over. */
@@ -212,13 +216,12 @@ public record Subscriptions(
         throw new InvalidSubscription(
             name, "", "exceeds the limit of %d subscriptions".formatted(SubscriptionStore.LIMIT));
       }
-    } else if (!Handover.keepsStart(stored, wanted)) {
+    } else if (!stored.admitsStartOf(wanted)) {
       throw new InvalidSubscription(
           name,
           "/from",
-          "is %s and cannot be changed; repeat that value to keep the progress, or delete the subscription first"
-              .formatted(
-                  stored.definition().fromJson().toString().replace("\"", "").replace(":", ": ")));
+          "is %s and cannot be changed, except for kinds that you add; leave it out to keep the progress, replay earlier events, or delete the subscription first"
+              .formatted(stored.originalStart().word()));
     } else if (stored.definition().destination().isPresent() != wanted.destination().isPresent()) {
       throw new InvalidSubscription(
           name,
@@ -231,6 +234,7 @@ public record Subscriptions(
   /** An unusable source starts at its first event, so that none is skipped. */
   private Map<String, Long> starts(Definition definition) {
     return definition.from() == Definition.From.BEGINNING
+            || definition.from() instanceof Definition.Unstated
         ? Map.of()
         : eachSource(queue -> Map.entry(queue.identity(), queue.position())).stream()
             .collect(toMap(Map.Entry::getKey, Map.Entry::getValue));

@@ -8,6 +8,7 @@ import dev.inorder.consumer.apply.SqlApplier;
 import dev.inorder.consumer.inbox.Inbox.InboxLimits;
 import dev.inorder.consumer.inbox.SqlInbox;
 import dev.inorder.consumer.source.OriginStore;
+import dev.inorder.consumer.subscription.definition.Backfills;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.DefinitionReader;
 import dev.inorder.consumer.subscription.definition.Subscription;
@@ -83,9 +84,11 @@ final class PageReader implements Sources, AutoCloseable {
     store = new UpstreamStore(inbox, "test", List::of, Optional.empty());
   }
 
-  private static Subscription subscription(long id, String name, String kind) {
+  private static SubscriptionStore.Wanted subscription(long id, String name, String kind) {
     var json = "{\"from\":\"beginning\",\"kinds\":[\"%s\"]}".formatted(kind);
-    return Subscription.unstored(id, DefinitionReader.read(name, json), false, Map.of());
+    return new SubscriptionStore.Wanted(
+        Subscription.unstored(id, DefinitionReader.read(name, json), false, Map.of()),
+        Backfills.NONE);
   }
 
   void register(String type) {

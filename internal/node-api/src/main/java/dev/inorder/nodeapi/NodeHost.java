@@ -6,7 +6,6 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -15,7 +14,6 @@ import java.util.function.Predicate;
  * @param file the keys of a node's file, as maps, lists and single values
  * @param login empty if the file has the database's whole URL
  * @param hasPorts false if the node must open no port
- * @param kinds the kinds that the handlers name, which the node checks for typos
  * @param workers wakes a subscription's worker, and returns at once whether there is one
  */
 public record NodeHost(
@@ -23,7 +21,6 @@ public record NodeHost(
     Optional<Flows> flows,
     Optional<Login> login,
     boolean hasPorts,
-    Set<String> kinds,
     Predicate<String> workers) {
   /**
    * A folder or file of flow types.

@@ -12,7 +12,8 @@ import java.util.List;
 final class Declaration {
   private static final Duration RENEWAL = Duration.ofMinutes(1);
   private static final String FUNCTION = "subscribe";
-  private static final String SUBSCRIBE = "SELECT %s.subscribe(?, ?, ?)";
+  private static final String SUBSCRIBE = "SELECT %s.subscribe(?, ?)";
+  private static final String SUBSCRIBE_FROM = "SELECT %s.subscribe(?, ?, ?)";
 
   /** The timeout releases the subscription's row if this host freezes before it commits. */
   private static final String SET_CALLER =
@@ -21,18 +22,18 @@ final class Declaration {
   private final SchemaName schema;
   private final String subscription;
   private final List<String> kinds;
-  private final Worker.From from;
+  private final String start;
   private volatile long renewal = Long.MAX_VALUE;
   private long declaredAt = System.nanoTime();
   private volatile boolean isDue;
   private volatile boolean hasSubscribed;
 
-  /** Declares nothing if there are no kinds. */
-  Declaration(SchemaName schema, String subscription, List<String> kinds, Worker.From from) {
+  /** Declares nothing if there are no kinds. The start is that of {@code subscribe}, or empty. */
+  Declaration(SchemaName schema, String subscription, List<String> kinds, String start) {
     this.schema = schema;
     this.subscription = subscription;
     this.kinds = kinds;
-    this.from = from;
+    this.start = start;
     this.isDue = !kinds.isEmpty();
   }
 
@@ -89,10 +90,13 @@ final class Declaration {
   }
 
   private void subscribe(Connection connection, WorkerLog log) throws SQLException {
-    try (var statement = connection.prepareStatement(schema.in(SUBSCRIBE))) {
+    try (var statement =
+        connection.prepareStatement(schema.in(start.isEmpty() ? SUBSCRIBE : SUBSCRIBE_FROM))) {
       statement.setString(1, subscription);
       statement.setArray(2, connection.createArrayOf("text", kinds.toArray()));
-      statement.setString(3, from == Worker.From.NOW ? "now" : "beginning");
+      if (!start.isEmpty()) {
+        statement.setString(3, start);
+      }
       try (var row = statement.executeQuery()) {
         if (row.next() && List.of("created", "updated").contains(row.getString(1))) {
           report(row.getString(1), log);
@@ -110,10 +114,7 @@ final class Declaration {
   private void report(String result, WorkerLog log) {
     var message = result + " for the kinds " + kinds;
     if (hasSubscribed) {
-      log.warn(
-          message
-              + ", which it had lost, perhaps by a restore. It may have missed events that were applied meanwhile",
-          null);
+      log.warn(message + ", which it had lost, perhaps by a restore", null);
     } else {
       log.info(message);
     }

@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
@@ -48,6 +50,7 @@ public final class Worker implements AutoCloseable {
             builder.transactions,
             new Inbox(builder.schema, builder.subscription),
             builder.declaration(),
+            new KindCheck(builder.schema, builder.subscription, builder.kinds),
             checked(builder.handler, builder.payloadSchemas),
             new BatchPolicy(builder.batchLimit()),
             builder.log(),
@@ -89,11 +92,11 @@ public final class Worker implements AutoCloseable {
   }
 
   /**
-   * Why events cannot be taken at present, or which batch is stuck; otherwise empty. A failing
-   * event is no outage.
+   * Why events cannot be taken at present, which batch is stuck, or which kind never arrives;
+   * otherwise empty. A failing event is no outage.
    */
   public Optional<Throwable> outage() {
-    return shared.log().outage().or(watchdog::findStuck);
+    return shared.log().outage().or(watchdog::findStuck).or(shared.kindCheck()::fault);
   }
 
   /**
@@ -139,12 +142,17 @@ public final class Worker implements AutoCloseable {
     return !thread.isAlive();
   }
 
-  /** Where a subscription starts when it is created. */
+  /** Where a subscription starts when it is created, or a kind when it is added. */
   public enum From {
     /** With all events that the consumer has applied and not deleted. */
     BEGINNING,
     /** With the next event that the consumer applies. */
-    NOW
+    NOW,
+    /**
+     * With the stored events if all were applied in the last hour and, for a new subscription, no
+     * other one has handled them. Otherwise the declaration is refused.
+     */
+    UNSTATED
   }
 
   /** Observes a worker, for metrics. It is called on the worker's threads, outside transactions. */
@@ -170,7 +178,9 @@ public final class Worker implements AutoCloseable {
     private final Handler handler;
     private SchemaName schema = new SchemaName("inbox");
     private List<String> kinds = List.of();
-    private From from = From.BEGINNING;
+    private From from = From.UNSTATED;
+    private String formerly = "";
+    private boolean subscribes;
     private boolean removesUnusedKinds;
     private boolean isExternal;
     private PayloadSchemas payloadSchemas = PayloadSchemas.FIRST;
@@ -206,8 +216,31 @@ public final class Worker implements AutoCloseable {
      * the consumer.
      */
     public Builder subscribe(List<String> kinds, From from) {
-      this.kinds = List.copyOf(kinds);
+      this.subscribes = true;
       this.from = requireNonNull(from, "from");
+      return expect(kinds);
+    }
+
+    /** Subscribes with the start {@link From#UNSTATED}. */
+    public Builder subscribe(List<String> kinds) {
+      return subscribe(kinds, From.UNSTATED);
+    }
+
+    /**
+     * States the handler's kinds without subscribing. It is an {@linkplain Worker#outage outage} if
+     * the subscription lacks one, or if one is a misspelling of a registered kind.
+     */
+    public Builder expect(List<String> kinds) {
+      this.kinds = List.copyOf(kinds);
+      return this;
+    }
+
+    /**
+     * States the name that the subscription had before. If {@link #subscribe} creates the
+     * subscription while one of that name exists, it takes over its progress.
+     */
+    public Builder formerly(String name) {
+      this.formerly = requireNonNull(name, "name");
       return this;
     }
 
@@ -223,9 +256,8 @@ public final class Worker implements AutoCloseable {
     }
 
     /**
-     * Declares the kinds of {@link #subscribe} now, without starting a worker. Call it before you
-     * append an event of a new kind, because a subscription gets no history of a kind that is
-     * added. A started worker declares them too, and keeps trying.
+     * Declares the kinds of {@link #subscribe} now, without starting a worker. With {@link
+     * From#NOW}, call it before you append. A started worker declares them too, and keeps trying.
      *
      * @throws Exception if the database fails, or refuses them
      */
@@ -234,7 +266,15 @@ public final class Worker implements AutoCloseable {
     }
 
     private Declaration declaration() {
-      var declaration = new Declaration(schema, subscription, kinds, from);
+      var start = new StringJoiner(",");
+      if (!formerly.isEmpty()) {
+        start.add("formerly:" + formerly);
+      }
+      if (from != From.UNSTATED) {
+        start.add(from.name().toLowerCase(Locale.ROOT));
+      }
+      var declaration =
+          new Declaration(schema, subscription, subscribes ? kinds : List.of(), start.toString());
       return removesUnusedKinds ? declaration.renewed() : declaration;
     }
 

@@ -31,6 +31,7 @@ final class WorkerLoop implements Runnable {
       Transactions transactions,
       Inbox inbox,
       Declaration declaration,
+      KindCheck kindCheck,
       Handler handler,
       BatchPolicy policy,
       WorkerLog log,
@@ -129,6 +130,7 @@ final class WorkerLoop implements Runnable {
     }
     try {
       shared.declaration().runIfDue(shared.transactions(), log);
+      shared.kindCheck().runIfDue(shared.transactions(), log);
       shared
           .transactions()
           .run(connection -> {

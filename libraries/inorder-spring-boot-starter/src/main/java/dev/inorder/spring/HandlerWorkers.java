@@ -4,7 +4,6 @@ import dev.inorder.client.Notifications;
 import dev.inorder.client.Worker;
 import java.text.MessageFormat;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.ResourceBundle;
 import java.util.Set;
@@ -27,6 +26,7 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
   private final Traces traces;
   private final Map<String, Worker.Builder> builders = new TreeMap<>();
   private final Set<String> kinds = new TreeSet<>();
+  private final Set<String> fromNow = new TreeSet<>();
   private volatile Map<String, Worker> workers = Map.of();
   private volatile boolean isRunning;
 
@@ -63,9 +63,10 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
     var builder =
         Worker.builder(transactions, name, handler)
             .schema(properties.inbox().schema())
-            .subscribe(settings.declare() ? subscription.kinds() : List.of(), subscription.from())
             // The subscription selects a method by version.
             .payloadSchemas("*", InorderHandler.ANY_SCHEMA)
+            .expect(subscription.kinds())
+            .formerly(subscription.formerly())
             .concurrency(settings.concurrency())
             .batchSize(settings.batchSize())
             .pollInterval(settings.pollInterval())
@@ -73,7 +74,17 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
             .stuckAfter(settings.stuckAfter())
             .logger(new CommonsLogger(Worker.class))
             .listener(metrics.listener(name));
+    if (settings.declare()) {
+      builder.subscribe(subscription.kinds(), subscription.from());
+    }
+    if (subscription.from() == Worker.From.NOW) {
+      fromNow.add(name);
+    }
     return subscription.isExternal() ? builder.external() : builder;
+  }
+
+  boolean startsNow(String subscription) {
+    return fromNow.contains(subscription);
   }
 
   Set<String> kinds() {

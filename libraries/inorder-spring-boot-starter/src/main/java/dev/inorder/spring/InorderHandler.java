@@ -64,9 +64,16 @@ public @interface InorderHandler {
   int[] schema() default {};
 
   /**
-   * Where the subscription starts if it is created. It starts now if any of its methods says so.
+   * Where the subscription starts if it is created, and a kind if it is added. It applies to all of
+   * the subscription's methods, so those that state it must agree.
    */
-  Worker.From from() default Worker.From.BEGINNING;
+  Worker.From from() default Worker.From.UNSTATED;
+
+  /**
+   * The name that the subscription had before, whose progress it takes over; may be a <code>
+   * ${property}</code>. One of its methods is enough.
+   */
+  String formerly() default "";
 
   /**
    * States that the method calls something outside its transaction. Each transaction of its

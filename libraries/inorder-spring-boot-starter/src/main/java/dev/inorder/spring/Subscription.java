@@ -27,7 +27,8 @@ final class Subscription implements Handler {
   private final String name;
   private final Map<String, Map<Selector, HandlerMethod>> methods = new TreeMap<>();
   private final Set<HandlerMethod> warned = ConcurrentHashMap.newKeySet();
-  private Worker.From from = Worker.From.BEGINNING;
+  private Worker.From from = Worker.From.UNSTATED;
+  private String formerly = "";
   private boolean isExternal;
 
   /** Which events of a kind a method gets. */
@@ -63,10 +64,18 @@ final class Subscription implements Handler {
                 .formatted(kind, name, other, selector));
       }
     }
-    if (annotation.from() == Worker.From.NOW) {
-      from = Worker.From.NOW;
-    }
+    from = agreed(method, "from", from, annotation.from(), Worker.From.UNSTATED);
+    formerly = agreed(method, "formerly", formerly, resolve.apply(annotation.formerly()), "");
     isExternal |= annotation.external();
+  }
+
+  /** The value of a setting that all methods share. */
+  private <T> T agreed(HandlerMethod method, String setting, T earlier, T own, T unstated) {
+    method.require(
+        own.equals(unstated) || earlier.equals(unstated) || own.equals(earlier),
+        "has %s = %s, but another method of subscription %s has %s; keep one of them"
+            .formatted(setting, own, name, earlier));
+    return own.equals(unstated) ? earlier : own;
   }
 
   private static List<Selector> selectors(
@@ -96,6 +105,10 @@ final class Subscription implements Handler {
 
   Worker.From from() {
     return from;
+  }
+
+  String formerly() {
+    return formerly;
   }
 
   boolean isExternal() {

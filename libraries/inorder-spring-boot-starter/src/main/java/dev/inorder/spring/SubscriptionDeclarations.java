@@ -1,6 +1,7 @@
 package dev.inorder.spring;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
+import static java.util.function.Predicate.not;
 
 import dev.inorder.client.Worker;
 import dev.inorder.spring.internal.ApplicationDatabase;
@@ -17,8 +18,8 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.core.NestedExceptionUtils;
 
 /**
- * Declares the subscriptions before the application can append, because one gets no history of a
- * kind that is added.
+ * Declares the subscriptions before any worker starts, and before the application can append what
+ * one that starts now would leave out.
  */
 final class SubscriptionDeclarations implements Declarations, SmartLifecycle {
   private static final int WAIT_SECONDS = 10;
@@ -37,14 +38,25 @@ final class SubscriptionDeclarations implements Declarations, SmartLifecycle {
 
   @Override
   public void declare() {
-    declarable()
-        .forEach((name, builder) -> {
-          try {
-            builder.declare();
-          } catch (Exception e) {
-            throw new IllegalStateException("Cannot declare subscription " + name, e);
-          }
-        });
+    declare(declarable());
+  }
+
+  @Override
+  public void declareFromNow() {
+    var builders = declarable();
+    builders.keySet().removeIf(not(beans.getBean(HandlerWorkers.class)::startsNow));
+    declare(builders);
+  }
+
+  private static void declare(Map<String, Worker.Builder> builders) {
+    builders.forEach((name, builder) -> {
+      try {
+        builder.declare();
+      } catch (Exception e) {
+        throw new IllegalStateException(
+            "Cannot declare subscription %s: %s".formatted(name, e.getMessage()), e);
+      }
+    });
   }
 
   @Override
@@ -60,7 +72,7 @@ final class SubscriptionDeclarations implements Declarations, SmartLifecycle {
     if (beans.getBeanNamesForType(NodeHealth.class).length > 0 || declarable().isEmpty()) {
       return;
     }
-    var task = new FutureTask<>(this::declare, true);
+    var task = new FutureTask<>(() -> declare(), true);
     Thread.ofPlatform().name("inorder-declare").daemon().start(task);
     try {
       task.get(WAIT_SECONDS, SECONDS);
@@ -71,7 +83,7 @@ final class SubscriptionDeclarations implements Declarations, SmartLifecycle {
       }
       LogFactory.getLog(SubscriptionDeclarations.class)
           .warn(
-              "The subscriptions are not declared yet, so they do not get events of new kinds until their workers reach the database: "
+              "The subscriptions are not declared yet, and their workers will keep trying: "
                   + NestedExceptionUtils.getMostSpecificCause(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

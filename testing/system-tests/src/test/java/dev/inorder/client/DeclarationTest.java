@@ -33,7 +33,7 @@ class DeclarationTest {
     builder.subscribe(List.of("a.plain"), Worker.From.NOW).declare();
     builder.subscribe(List.of("a.old"), Worker.From.NOW).removeUnusedKinds().declare();
     var declaration =
-        new Declaration(new SchemaName(schema), "s", List.of("a.new"), Worker.From.NOW)
+        new Declaration(new SchemaName(schema), "s", List.of("a.new"), "now")
             .renewedEvery(Duration.ZERO);
     declaration.runIfDue(transactions, log);
     declaration.runIfDue(transactions, log);

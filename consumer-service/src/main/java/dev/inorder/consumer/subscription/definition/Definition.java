@@ -38,8 +38,13 @@ public record Definition(
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
 
-  /** Where a new subscription starts. */
+  /** Where a new subscription starts, or a kind that is added to one. */
   public sealed interface Start {}
+
+  /**
+   * The user has named no start, so only the events of a deployment or a first run may be stored.
+   */
+  public record Unstated() implements Start {}
 
   /** It takes over the progress and the unhandled events of this subscription. */
   public record Predecessor(String name) implements Start {}
@@ -154,6 +159,13 @@ public record Definition(
     return new Definition(name, others, from, destination, roles);
   }
 
+  /** This definition with the start of the stored one, unless it names its own. */
+  Definition withStartOf(Definition stored) {
+    return from instanceof Unstated
+        ? new Definition(name, kinds, stored.from, destination, roles)
+        : this;
+  }
+
   Definition withDestination(Destination other) {
     return new Definition(name, kinds, from, Optional.of(other), roles);
   }
@@ -190,11 +202,12 @@ public record Definition(
     return from instanceof Predecessor(var other) ? Optional.of(other) : Optional.empty();
   }
 
-  public JsonNode fromJson() {
+  public Optional<JsonNode> fromJson() {
     return switch (from) {
-      case From plain -> TextNode.valueOf(plain.word());
+      case Unstated _ -> Optional.empty();
+      case From plain -> Optional.of(TextNode.valueOf(plain.word()));
       case Predecessor(var other) ->
-          JsonNodeFactory.instance.objectNode().put("subscription", other);
+          Optional.of(JsonNodeFactory.instance.objectNode().put("subscription", other));
     };
   }
 }

@@ -101,7 +101,7 @@ public final class DefinitionReader {
 
   private static Definition read(String name, Fields fields) {
     var kinds = fields.has("kinds") ? kinds(fields) : List.of("*");
-    var from = fields.has("from") ? from(fields) : From.NOW;
+    var from = fields.has("from") ? from(fields) : new Definition.Unstated();
     var destination = destination(fields);
     List<String> roles = fields.has("roles") ? roles(fields) : List.of();
     if (!fields.faults().isEmpty()) {

@@ -65,15 +65,6 @@ public final class Handover {
     return old;
   }
 
-  /**
-   * A successor may go back to the start that its progress had, so that its file works anywhere.
-   */
-  public static boolean keepsStart(Subscription stored, Definition wanted) {
-    var original = stored.starts().isEmpty() ? Definition.From.BEGINNING : Definition.From.NOW;
-    return wanted.from().equals(stored.definition().from())
-        || (stored.definition().predecessor().isPresent() && wanted.from() == original);
-  }
-
   /** Puts each definition after its predecessor's. A cycle goes last, and is refused there. */
   public static List<Definition> ordered(List<Definition> definitions) {
     var byName = definitions.stream().collect(toMap(Definition::name, each -> each));

@@ -34,7 +34,7 @@ final class StoredDefinition {
   static String write(Definition definition) {
     var json = JsonNodeFactory.instance.objectNode();
     definition.kinds().forEach(json.putArray("kinds")::add);
-    json.set("from", definition.fromJson());
+    definition.fromJson().ifPresent(from -> json.set("from", from));
     definition.webhook().ifPresent(hook -> write(hook, json.putObject("webhook")));
     definition.kafka().ifPresent(kafka -> json.set("kafka", kafka.json()));
     definition.roles().forEach(role -> json.withArrayProperty("roles").add(role));

@@ -60,12 +60,32 @@ public record Subscription(
     return pause.map(Condition::reason).filter(Handover::isMoved).isPresent();
   }
 
+  /**
+   * Whether a definition's start can take effect. Another start than the stored one applies only to
+   * added kinds, so it needs a change of the kinds. The start that the progress really had always
+   * fits, so that the file of a renamed subscription works on an empty database too.
+   */
+  public boolean admitsStartOf(Definition wanted) {
+    return wanted.from() instanceof Definition.Unstated
+        || wanted.from().equals(definition.from())
+        || wanted.from() == originalStart()
+        || (wanted.from() instanceof Definition.From
+            && !KindPatterns.areEquivalent(wanted.kinds(), definition.kinds()));
+  }
+
+  public Definition.From originalStart() {
+    return starts.isEmpty() ? Definition.From.BEGINNING : Definition.From.NOW;
+  }
+
   public Subscription withOutage(Optional<Condition> now) {
     return new Subscription(id, definition, isDeclared, starts, pause, now, createdAt);
   }
 
   Subscription withKinds(List<String> kinds) {
-    return new Subscription(
-        id, definition.withKinds(kinds), isDeclared, starts, pause, outage, createdAt);
+    return with(definition.withKinds(kinds));
+  }
+
+  Subscription with(Definition other) {
+    return new Subscription(id, other, isDeclared, starts, pause, outage, createdAt);
   }
 }

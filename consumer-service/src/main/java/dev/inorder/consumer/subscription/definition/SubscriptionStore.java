@@ -65,6 +65,14 @@ public final class SubscriptionStore {
       SELECT actor, reason FROM act WHERE act = 'pause' AND position =
         (SELECT max(position) FROM act WHERE subscription = ? AND act IN ('pause', 'resume'))\
       """;
+
+  /** The function {@code subscription_start} has this query too. */
+  private static final String LAST_DELETION =
+      """
+      SELECT json_extract(entry, '$.at') FROM audit WHERE entry LIKE '%"act":"delete","subject":"subscription %'
+        AND entry NOT LIKE '%"reason":"temporary"}' ORDER BY position DESC LIMIT 1\
+      """;
+
   private static final String RESUME =
       """
       UPDATE subscription SET paused_at = NULL, paused_reason = NULL
@@ -170,24 +178,38 @@ public final class SubscriptionStore {
    *
    * @param check sees each definition with the subscriptions stored before it, and throws to refuse
    */
-  public List<Result> put(
-      List<Subscription> subscriptions, BiConsumer<Definition, List<Subscription>> check) {
-    return database.write(tx ->
-        subscriptions.stream()
-            .map(own ->
-                own.isDeclared() && tx.dialect() == Dialect.POSTGRES
-                    ? own.withKinds(replicas.join(tx, own.definition()))
-                    : own)
-            .map(wanted -> {
-              var stored = list(tx, "");
-              check.accept(wanted.definition(), stored);
-              return stored.stream()
-                  .filter(each -> each.name().equals(wanted.name()))
-                  .findFirst()
-                  .map(old -> update(tx, wanted, old))
-                  .orElseGet(() -> create(tx, wanted, stored));
-            })
-            .toList());
+  public List<Result> put(List<Wanted> all, BiConsumer<Definition, List<Subscription>> check) {
+    return database.write(tx -> all.stream().map(each -> put(tx, each, check)).toList());
+  }
+
+  private Result put(Transaction tx, Wanted own, BiConsumer<Definition, List<Subscription>> check) {
+    var definition = own.subscription.definition();
+    var wanted =
+        own.subscription.isDeclared() && tx.dialect() == Dialect.POSTGRES
+            ? own.subscription.withKinds(replicas.join(tx, definition))
+            : own.subscription;
+    var stored = list(tx, "");
+    check.accept(definition, stored);
+    var same = stored.stream().filter(each -> each.name().equals(wanted.name())).findFirst();
+    var old = same.or(() -> Handover.predecessor(definition, stored));
+    if (old.isEmpty()) {
+      create(tx, wanted);
+      return Result.CREATED;
+    }
+    if (!KindPatterns.coversAll(old.get().definition().kinds(), definition.kinds())) {
+      own.backfills.addTo(tx, old.get());
+    }
+    if (same.isEmpty()) {
+      takeOver(tx, wanted, old.get());
+      return Result.CREATED;
+    }
+    return update(
+        tx, wanted.with(wanted.definition().withStartOf(old.get().definition())), old.get());
+  }
+
+  /** When a subscription was last deleted, apart from temporary ones. */
+  public Optional<Instant> lastDeletion() {
+    return database.read(view -> view.find(LAST_DELETION, row -> Instant.parse(row.text(1))));
   }
 
   /**
@@ -271,12 +293,7 @@ public final class SubscriptionStore {
     }
   }
 
-  private Result create(Transaction tx, Subscription wanted, List<Subscription> stored) {
-    var predecessor = Handover.predecessor(wanted.definition(), stored);
-    if (predecessor.isPresent()) {
-      takeOver(tx, wanted, predecessor.get());
-      return Result.CREATED;
-    }
+  private void create(Transaction tx, Subscription wanted) {
     write(tx, wanted, "create");
     // An older file may still have a name that was handed over and then deleted.
     if (wanted.isDeclared()) {
@@ -284,7 +301,6 @@ public final class SubscriptionStore {
           .filter(last -> Handover.isMoved(last.reason()))
           .ifPresent(last -> pause(tx, wanted, last));
     }
-    return Result.CREATED;
   }
 
   private void takeOver(Transaction tx, Subscription wanted, Subscription old) {
@@ -406,7 +422,8 @@ public final class SubscriptionStore {
   }
 
   private void audit(Transaction tx, String action, Subscription subscription) {
-    var entry = new AuditTable.Entry(action, "subscription " + subscription.name(), "", "");
+    var reason = subscription.isTemporary() ? "temporary" : "";
+    var entry = new AuditTable.Entry(action, "subscription " + subscription.name(), "", reason);
     AuditTable.add(tx, clock.instant(), entry);
   }
 
@@ -441,6 +458,9 @@ public final class SubscriptionStore {
       throw new UncheckedIOException(e);
     }
   }
+
+  /** A subscription to store, with the stored events that its kinds get if they are added. */
+  public record Wanted(Subscription subscription, Backfills backfills) {}
 
   /** What storing a definition did. */
   public enum Result implements Word {

@@ -1,6 +1,5 @@
 package dev.inorder.consumer.subscription.queue;
 
-import dev.inorder.consumer.subscription.definition.KindPatterns;
 import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.definition.Skip;
 import dev.inorder.consumer.subscription.definition.SkipTable;
@@ -15,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * Records, lists and clears the misses of one subscription in one source, lists its skips, and
@@ -98,24 +96,6 @@ public final class AccountingStore {
   /** Counts one page of a replay, and more until a {@link System#nanoTime}. */
   public Replay.Plan plan(Replay replay, long deadline) {
     return database.read(view -> events(view).plan(replay, deadline));
-  }
-
-  /**
-   * Counts the latest stored events that the subscription has passed up to a position, and that
-   * only its new kinds include.
-   */
-  List<KindCount> history(List<String> oldKinds, List<String> newKinds, long last) {
-    Predicate<String> isNew =
-        kind -> KindPatterns.covers(newKinds, kind) && !KindPatterns.covers(oldKinds, kind);
-    return KindPatterns.coversAll(oldKinds, newKinds)
-        ? List.of()
-        : database.read(view -> events(view).countLatest(isNew, last));
-  }
-
-  /** Counts the same for kinds that the subscription is about to get. */
-  public long history(List<String> newKinds) {
-    var oldKinds = database.read(view -> KindHistoryTable.find(view, id)).ever();
-    return history(oldKinds, newKinds, Long.MAX_VALUE).stream().mapToLong(KindCount::events).sum();
   }
 
   /** Whether resent events are waiting. */

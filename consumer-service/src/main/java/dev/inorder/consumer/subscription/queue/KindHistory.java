@@ -6,6 +6,7 @@ import dev.inorder.consumer.subscription.definition.KindPatterns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The kinds that a subscription has had in one source, by effect position. It keeps a removed kind
@@ -51,6 +52,14 @@ record KindHistory(List<Span> accounted, List<Span> absences) {
         .toList();
   }
 
+  /** The other kinds that it had before an absence ended. */
+  List<String> before(Span absence) {
+    return accounted.stream()
+        .filter(span -> span.after < absence.last && !span.kind.equals(absence.kind))
+        .map(Span::kind)
+        .toList();
+  }
+
   /** Whether a removed kind still counts for events after a position. */
   boolean hasRemovedKindAfter(long position) {
     return accounted.stream().anyMatch(span -> !span.isOpen() && span.last > position);
@@ -61,9 +70,10 @@ record KindHistory(List<Span> accounted, List<Span> absences) {
    *
    * @param read the position up to which the subscription has read the effects
    * @param end the position of the last effect
-   * @param restored the position after which a restore may have taken any kind away
+   * @param wantedAfter the position after which the subscription may have wanted an added kind
    */
-  KindHistory changedTo(List<String> kinds, long read, long end, Optional<Long> restored) {
+  KindHistory changedTo(
+      List<String> kinds, long read, long end, Function<String, Optional<Long>> wantedAfter) {
     List<Span> spans = new ArrayList<>();
     for (var span : accounted) {
       // A kind that never met an event must still be remembered, so its span may be empty.
@@ -76,7 +86,7 @@ record KindHistory(List<Span> accounted, List<Span> absences) {
     for (var kind : kinds) {
       spans.add(new Span(kind, read, OPEN));
       if (!KindPatterns.covers(current(), kind)) {
-        restored.ifPresent(position -> absent.add(new Span(kind, position, read)));
+        wantedAfter.apply(kind).ifPresent(position -> absent.add(new Span(kind, position, read)));
         for (var earlier : accounted) {
           KindPatterns.intersection(earlier.kind, kind)
               .ifPresent(both -> absent.add(new Span(both, earlier.last, read)));

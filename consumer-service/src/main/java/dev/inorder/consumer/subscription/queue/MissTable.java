@@ -87,12 +87,13 @@ final class MissTable {
 
   /**
    * Logs only a source's first miss. Nobody answers for the misses of a temporary subscription, so
-   * it has none.
+   * it has none, apart from those that a backfill is about to queue.
    */
   static void add(Transaction tx, Subscription subscription, List<Miss> misses, Instant now) {
     long id = subscription.id();
-    if (!misses.isEmpty() && !subscription.isTemporary()) {
-      if (!tx.exists(ANY, id)) {
+    boolean isBackfill = !misses.isEmpty() && ReplayTable.isBackfilling(tx, id);
+    if (isBackfill || (!misses.isEmpty() && !subscription.isTemporary())) {
+      if (!isBackfill && !tx.exists(ANY, id)) {
         LOG.warn(
             "subscription {} has missed events{} ({}); inorder subscriptions show lists them",
             subscription.name(),

@@ -5,6 +5,7 @@ import dev.inorder.consumer.continuity.QueueRule;
 import dev.inorder.consumer.model.Effect;
 import dev.inorder.consumer.source.OriginStore;
 import dev.inorder.consumer.store.SourceTable;
+import dev.inorder.consumer.subscription.definition.Backfills;
 import dev.inorder.consumer.subscription.definition.Backlog;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.Subscription;
@@ -23,15 +24,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Queues one source's applied events for each subscription, and records which are handled. Senders
  * read the queue here, and workers through the SQL function {@code take}.
  */
 public final class QueueStore {
-  private static final Logger LOG = LoggerFactory.getLogger("inorder");
   private static final String LAST_EFFECT = "SELECT coalesce(max(position), 0) FROM effect";
 
   private final SqlQueuedEvents events = new SqlQueuedEvents();
@@ -106,7 +104,7 @@ public final class QueueStore {
         sources.recordLost(this);
       }
     }
-    definition.ifPresent(current -> noteKinds(subscription, seen, current));
+    definition.ifPresent(current -> noteKinds(subscription, seen, current, sources));
     var filled =
         database.writeReadCommitted(tx -> {
           tx.reusePlans();
@@ -131,27 +129,32 @@ public final class QueueStore {
    * one may have a newer definition.
    */
   private void noteKinds(
-      Subscription subscription, Optional<ReadPosition> seen, Definition definition) {
+      Subscription subscription,
+      Optional<ReadPosition> seen,
+      Definition definition,
+      Sources sources) {
     if (seen.filter(feed -> feed.hasKindsOf(definition)).isPresent()) {
       return;
     }
-    record Before(List<String> kinds, long position) {}
-    var before =
-        database.writeReadCommitted(tx -> {
-          var feed = lock(tx, subscription);
-          List<String> kinds =
-              feed.kinds().equals(seen.map(ReadPosition::kinds).orElse(""))
-                  ? filler(tx, subscription, feed).changeKinds(definition)
-                  : List.of();
-          return new Before(kinds, feed.position());
-        });
-    if (!before.kinds.isEmpty()) {
-      var history =
-          accounting(subscription).history(before.kinds, definition.kinds(), before.position);
-      if (!history.isEmpty()) {
-        LOG.warn("{}", NewKindWarning.of(subscription.name(), label(), history));
+    // They are stored with the kinds, so they are at least as new as the definition.
+    var backfills =
+        sources.queues().getFirst().database.read(view -> Backfills.find(view, subscription.id()));
+    write(tx -> {
+      var feed = lock(tx, subscription);
+      if (feed.kinds().equals(seen.map(ReadPosition::kinds).orElse(""))) {
+        filler(tx, subscription, feed).changeKinds(definition, backfills.in(identity));
       }
-    }
+    });
+  }
+
+  /** The stored events of some kinds, without those of the kinds that a subscription has had. */
+  public StoredEvents storedEvents(List<String> kinds, Optional<Subscription> old) {
+    return database.read(view -> StoredEvents.find(view, identity, kinds, old));
+  }
+
+  /** Whether a subscription has handled any of the stored events of some kinds. */
+  public boolean hasHandled(Subscription subscription, StoredEvents events, List<String> kinds) {
+    return database.read(view -> events.areHandledBy(view, subscription, kinds));
   }
 
   public AccountingStore accounting(Subscription subscription) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The stored events that an operator wants queued again.
+ * The stored events that an operator wants queued again, or that a new kind gets.
  *
  * @param kinds some or all of the subscription's kinds
  * @param times when they were applied, in milliseconds since 1970; an unknown time counts as 0
@@ -27,7 +27,18 @@ public record Replay(
     MISSED,
     SKIPPED,
     /** Missed or skipped. */
-    UNHANDLED
+    UNHANDLED,
+    /** Stored when their kind was added. They are recorded as missed until they are queued. */
+    BACKFILLED
+  }
+
+  static Replay backfill(List<String> kinds) {
+    return new Replay(Optional.empty(), kinds, Only.BACKFILLED, Range.ALL, Range.ALL, false);
+  }
+
+  /** The new kinds whose stored events it queues. */
+  List<String> backfilled() {
+    return only == Only.BACKFILLED ? kinds : List.of();
   }
 
   /** Both ends are included. */
@@ -125,7 +136,7 @@ public record Replay(
     var state =
         switch (only) {
           case ANY -> "";
-          case MISSED -> "missed ";
+          case MISSED, BACKFILLED -> "missed ";
           case SKIPPED -> "skipped ";
           case UNHANDLED -> "missed or skipped ";
         };

@@ -14,14 +14,14 @@ final class ReplayTable {
   private static final String FIND =
       """
       SELECT only_flow, kinds, only_missed, flow_id, seq, events - queued, only_skipped,
-        coalesce(first_seq, 0), coalesce(last_seq, ?2), coalesce(first_at, 0), coalesce(last_at, ?2), started_at, is_resend
+        coalesce(first_seq, 0), coalesce(last_seq, ?2), coalesce(first_at, 0), coalesce(last_at, ?2), started_at, is_resend, is_backfill
       FROM subscription_replay WHERE subscription = ?1\
       """;
   private static final String ADD =
       """
       INSERT INTO subscription_replay (subscription, only_flow, kinds, only_missed, only_skipped,
-        first_seq, last_seq, first_at, last_at, flow_id, seq, events, started_at, is_resend, queued)
-      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0) ON CONFLICT DO NOTHING\
+        first_seq, last_seq, first_at, last_at, flow_id, seq, events, started_at, is_resend, is_backfill, queued)
+      VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0) ON CONFLICT DO NOTHING\
       """;
   private static final String MOVE =
       "UPDATE subscription_replay SET flow_id = ?, seq = ?, queued = queued + ? WHERE subscription = ?";
@@ -52,6 +52,9 @@ final class ReplayTable {
   }
 
   private static Replay replay(Row row) {
+    if (row.flag(14)) {
+      return Replay.backfill(List.of(row.text(2).split(" ", -1)));
+    }
     var withMissed = row.flag(7) ? Replay.Only.UNHANDLED : Replay.Only.MISSED;
     var withoutMissed = row.flag(7) ? Replay.Only.SKIPPED : Replay.Only.ANY;
     return new Replay(
@@ -67,6 +70,10 @@ final class ReplayTable {
         row.flag(13));
   }
 
+  static boolean isBackfilling(Snapshot view, long id) {
+    return find(view, id).filter(job -> job.replay.only() == Replay.Only.BACKFILLED).isPresent();
+  }
+
   /** Returns false if the subscription already has a replay. */
   static boolean add(Transaction tx, long id, Job job, Instant now) {
     var replay = job.replay;
@@ -75,7 +82,7 @@ final class ReplayTable {
             id,
             replay.flow().map(FlowId::value),
             String.join(" ", replay.kinds()),
-            replay.only() == Replay.Only.MISSED || replay.only() == Replay.Only.UNHANDLED,
+            replay.only() != Replay.Only.ANY && replay.only() != Replay.Only.SKIPPED,
             replay.only() == Replay.Only.SKIPPED || replay.only() == Replay.Only.UNHANDLED,
             replay.seqs().first(),
             replay.seqs().last(),
@@ -85,7 +92,8 @@ final class ReplayTable {
             job.seq,
             job.left,
             now.toEpochMilli(),
-            replay.isResend())
+            replay.isResend(),
+            replay.only() == Replay.Only.BACKFILLED)
         == 1;
   }
 

@@ -149,14 +149,16 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
             : 0;
     // The lag is not 0 until all misses of a returning kind are recorded.
     long unrecorded = flow.isEmpty() ? history.absences().size() : 0;
+    long missed = MissTable.count(view, id, flow);
+    long toBackfill = hasWork && ReplayTable.isBackfilling(view, id) ? missed : 0;
     var accounted =
         new Backlog(
-            toReplay + unrecorded,
+            Math.max(toReplay, toBackfill) + unrecorded,
             Optional.empty(),
             0,
             0,
             Optional.empty(),
-            MissTable.count(view, id, flow),
+            missed - toBackfill,
             toReplay,
             feed.map(ReadPosition::queued).orElse(0L));
     Row.Reader<Backlog> matching =

@@ -1,7 +1,10 @@
 package dev.inorder.consumer.subscription.queue;
 
+import static java.util.function.Predicate.not;
+
 import dev.inorder.consumer.continuity.SqlSubscriptionPast;
 import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.definition.KindPatterns;
 import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.definition.SkipTable;
 import dev.inorder.consumer.subscription.definition.Subscription;
@@ -17,8 +20,11 @@ import dev.inorder.storage.Transaction;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /**
  * Does the next page of work for one subscription's queue. It first records the misses of a kind
@@ -32,20 +38,43 @@ record SqlQueueFiller(
   /** What is left to do, and whether the queue has got events. */
   record Filled(QueueProgress left, boolean hasNews) {}
 
-  /** Adds a change of the kinds to their history, and returns all kinds that it had before. */
-  List<String> changeKinds(Definition definition) {
-    var history = KindHistoryTable.find(tx, subscription.id());
+  /**
+   * Adds a change of the kinds to their history. The stored events of a new kind are recorded as
+   * missed, and a replay then queues them. Such a change waits while another replay is queueing.
+   *
+   * @param backfills for some kinds, the position after which they get the stored events
+   */
+  void changeKinds(Definition definition, Map<String, Long> backfills) {
+    var stored = KindHistoryTable.find(tx, subscription.id());
     var kinds = definition.kinds();
+    var history =
+        stored.ever().isEmpty()
+            ? firstHistory(kinds.stream().filter(not(backfills::containsKey)).toList())
+            : stored;
+    var backfilled =
+        kinds.stream()
+            .filter(
+                kind -> backfills.containsKey(kind) && !KindPatterns.covers(history.ever(), kind))
+            .toList();
+    if (backfilled.stream().anyMatch(kind -> backfills.getOrDefault(kind, 0L) < feed.position())
+        && !ReplayTable.add(
+            tx,
+            subscription.id(),
+            new SqlReplayEvents(tx, subscription, feed.position())
+                .start(Replay.backfill(backfilled), 0),
+            now)) {
+      return;
+    }
     var past = past();
     boolean hasReturned = past.adopt(definition.name());
+    var restored = past.hadKindsAfter(SubscriptionFeedTable.acknowledgedTo(tx, subscription.id()));
     var changed =
-        history.ever().isEmpty()
-            ? firstHistory(kinds)
-            : history.changedTo(
-                kinds,
-                feed.position(),
-                feed.end(),
-                past.hadKindsAfter(SubscriptionFeedTable.acknowledgedTo(tx, subscription.id())));
+        history.changedTo(
+            kinds,
+            feed.position(),
+            feed.end(),
+            kind ->
+                backfilled.contains(kind) ? Optional.ofNullable(backfills.get(kind)) : restored);
     KindHistoryTable.put(
         tx,
         subscription.id(),
@@ -58,7 +87,6 @@ record SqlQueueFiller(
         subscription.isTemporary() ? "" : definition.name(),
         now);
     past.recordChange();
-    return history.ever();
   }
 
   private KindHistory firstHistory(List<String> kinds) {
@@ -74,25 +102,25 @@ record SqlQueueFiller(
 
   /** Works on the effects up to a position, which were applied before the definition was read. */
   Filled fill(Definition definition, long seenEnd) {
-    if (!feed.hasKindsOf(definition)) {
-      // Another replica has recorded other kinds meanwhile, so the definition is read again.
-      return new Filled(QueueProgress.BEHIND, false);
-    }
     // A failover may have lost effects since the end was read.
     long end = Math.min(seenEnd, feed.end());
     if (feed.isPlain(definition)) {
       return next(ignored -> definition.kinds(), end);
     }
     var history = KindHistoryTable.find(tx, subscription.id());
+    var replay = ReplayTable.find(tx, subscription.id());
     if (!history.absences().isEmpty()) {
-      recordAbsence(history);
+      recordAbsence(history, replay.map(job -> job.replay().backfilled()).orElse(List.of()));
       return new Filled(QueueProgress.BEHIND, false);
     }
-    var replay = ReplayTable.find(tx, subscription.id());
     if (replay.isPresent()) {
       // Handlers tell replays apart by their time, so every page of one must have the same.
       return new SqlReplayPage(tx, subscription, replay.get().startedAt().orElse(now))
           .queue(replay.get(), feed.position());
+    }
+    if (!feed.hasKindsOf(definition)) {
+      // The change has waited for a replay, or another replica has recorded other kinds meanwhile.
+      return new Filled(QueueProgress.BEHIND, false);
     }
     if (!history.hasRemovedKindAfter(feed.position())) {
       SubscriptionFeedTable.setHasWork(tx, subscription.id(), false);
@@ -133,15 +161,21 @@ record SqlQueueFiller(
         page.last() < end ? QueueProgress.BEHIND : QueueProgress.CAUGHT_UP, queued > 0);
   }
 
-  private void recordAbsence(KindHistory history) {
+  private void recordAbsence(KindHistory history, List<String> backfilled) {
     tx.lock("deletion");
     var absence = history.absences().getFirst();
     var page = SqlEffectPage.read(tx, absence.after(), absence.last(), 0);
+    boolean isBackfill = backfilled.contains(absence.kind());
+    // A wider kind takes no history for the kinds that it replaces, and wants no erased flow.
+    List<String> older = isBackfill ? history.before(absence) : List.of();
     account(
         page,
         each ->
             SubscriptionGate.reconsider(
-                each, absence.kind(), history.at(each.position()), createdAt(each)));
+                each,
+                absence.kind(),
+                Stream.concat(older.stream(), history.at(each.position()).stream()).toList(),
+                isBackfill ? now : createdAt(each)));
     KindHistoryTable.put(tx, subscription.id(), history.recordedTo(page.last()));
   }
 

@@ -11,7 +11,6 @@ import dev.inorder.event.Kind;
 import dev.inorder.storage.Snapshot;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -70,17 +69,6 @@ record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
       ) AS flow GROUP BY type, is_erased\
       """;
 
-  /** This count delays a change of the kinds, so it has a low limit. */
-  private static final int LATEST_COUNTED = 100_000;
-
-  private static final String LATEST =
-      """
-      SELECT kind, count(*), max(at), CASE WHEN max(at) >= (SELECT at FROM effect WHERE position > ?1 ORDER BY position LIMIT 1) THEN 1 ELSE 0 END FROM (
-        SELECT kind, flow_id, seq, voided_to, at FROM effect WHERE position <= ?1 ORDER BY position DESC LIMIT (SELECT ?2)
-      ) AS effect WHERE %s GROUP BY kind ORDER BY kind\
-      """
-          .formatted(SubscriptionFeedTable.IS_HANDED_ON);
-
   private static final String FIRST_POSITION = "SELECT min(position) FROM effect";
   private static final String LAST_FLOW = "SELECT coalesce(max(flow_id), '') FROM projection";
 
@@ -116,19 +104,6 @@ record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
         Optional.empty());
   }
 
-  /** Counts the events of each of some kinds among the latest effects up to a position. */
-  List<KindCount> countLatest(Predicate<String> kinds, long last) {
-    return view
-        .list(
-            LATEST,
-            row -> new KindCount(row.text(1), row.integer(2), row.integer(3), row.integer(4) == 1),
-            Math.min(read, last),
-            LATEST_COUNTED)
-        .stream()
-        .filter(count -> kinds.test(count.kind()))
-        .toList();
-  }
-
   /** An upper bound for the events of any replay. */
   long stored() {
     return read + 1 - view.one(FIRST_POSITION, row -> row.integer(1));
@@ -139,7 +114,8 @@ record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
     var plan =
         switch (replay.only()) {
           case ANY, UNHANDLED -> deleted(job);
-          case MISSED -> notStored(MissTable.count(view, subscription.id(), replay.flow()), true);
+          case MISSED, BACKFILLED ->
+              notStored(MissTable.count(view, subscription.id(), replay.flow()), true);
           case SKIPPED -> notStored(new SkipTable(subscription).count(view, replay.flow()), true);
         };
     for (int counted = COUNTED_AT_ONCE; ; counted += COUNTED_AT_ONCE) {
@@ -220,7 +196,7 @@ record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
     return view.list(
         switch (job.replay().only()) {
           case ANY, UNHANDLED -> ALL;
-          case MISSED -> MISSED;
+          case MISSED, BACKFILLED -> MISSED;
           case SKIPPED -> SKIPPED;
         },
         row ->

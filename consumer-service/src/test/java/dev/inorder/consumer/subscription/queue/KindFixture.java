@@ -5,7 +5,7 @@ import dev.inorder.consumer.Tables;
 import dev.inorder.consumer.subscription.SubscriptionFixture;
 import dev.inorder.fixtures.Engine;
 
-/** A consumer on either engine, whose webhook subscription "s" changes its kinds. */
+/** A consumer on either engine, whose webhook subscription "s" gains kinds from now. */
 abstract class KindFixture extends SubscriptionFixture {
   final Engine engine;
 
@@ -22,7 +22,8 @@ abstract class KindFixture extends SubscriptionFixture {
     return consumer
         .put(
             "/subscriptions/s",
-            "{\"kinds\":[\"%s\"],%s}".formatted(String.join("\",\"", kinds), receiver.webhook("")))
+            "{\"from\":\"now\",\"kinds\":[\"%s\"],%s}"
+                .formatted(String.join("\",\"", kinds), receiver.webhook("")))
         .body();
   }
 

@@ -13,19 +13,19 @@ class KindHistoryTest {
 
   @Test
   void removedKindCountsUpToTheLastAppliedEvent() {
-    var history = KindHistory.since(0, WIDE).changedTo(NARROW, 5, 500_000, Optional.empty());
+    var history = KindHistory.since(0, WIDE).changedTo(NARROW, 5, 500_000, _ -> Optional.empty());
 
     assertThat(history.at(500_000)).isEqualTo(WIDE);
     assertThat(history.at(500_001)).isEqualTo(NARROW);
-    assertThat(history.changedTo(WIDE, 400_000, 600_000, Optional.empty()))
+    assertThat(history.changedTo(WIDE, 400_000, 600_000, _ -> Optional.empty()))
         .isEqualTo(KindHistory.since(0, WIDE));
   }
 
   @Test
   void newKindWasAbsentOnlySinceARestore() {
-    assertThat(KindHistory.since(0, NARROW).changedTo(WIDE, 9, 9, Optional.empty()).absences())
+    assertThat(KindHistory.since(0, NARROW).changedTo(WIDE, 9, 9, _ -> Optional.empty()).absences())
         .isEmpty();
-    assertThat(KindHistory.since(0, NARROW).changedTo(WIDE, 9, 9, Optional.of(4L)).absences())
+    assertThat(KindHistory.since(0, NARROW).changedTo(WIDE, 9, 9, _ -> Optional.of(4L)).absences())
         .containsExactly(new Span("a.y", 4, 9));
   }
 
@@ -33,8 +33,8 @@ class KindHistoryTest {
   void recordedAbsenceLeavesNoTrace() {
     var history =
         KindHistory.since(0, WIDE)
-            .changedTo(NARROW, 2, 2, Optional.empty())
-            .changedTo(WIDE, 9, 9, Optional.empty())
+            .changedTo(NARROW, 2, 2, _ -> Optional.empty())
+            .changedTo(WIDE, 9, 9, _ -> Optional.empty())
             .recordedTo(5);
 
     assertThat(history.absences()).containsExactly(new Span("a.y", 5, 9));

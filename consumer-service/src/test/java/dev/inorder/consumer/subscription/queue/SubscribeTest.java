@@ -16,10 +16,13 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The function {@code subscribe}. */
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
@@ -57,6 +60,138 @@ class SubscribeTest extends TakeFixture {
     applyTo(other, logged("B", 3));
 
     assertQueued("mail", "A2", "B3");
+  }
+
+  @Test
+  void oldOrHandledEventsNeedAStart() throws SQLException {
+    var second = addSecondSource();
+    HostileSession.changeSettings(app);
+    apply(logged("A", 1), event("A", 2, "log.b", "{}"));
+    applyTo(second, logged("B", 1), event("B", 2, "log.c", "{}"));
+    declare("'billing', '{log.noted}'");
+    assertQueued("billing", "A1", "B1");
+    handle("billing");
+    consumer.tables().beside(OTHER_SOURCE).change("UPDATE effect SET at = 1 WHERE seq = 2");
+
+    assertRefused(
+        "'invoicing', '{log.noted}'", "2 stored events, and subscription billing has handled");
+    assertRefused(
+        "'invoicing', '{log.*}'", "4 stored events, and the first was applied over an hour ago");
+    assertRefused("'billing', '{log.*}'", "adding log.* matches 2 stored events");
+    assertThat(declare("'other', '{log.b}'")).isEqualTo("created");
+    consumer.deleteAnyway("/subscriptions/billing");
+    assertRefused("'invoicing', '{log.noted}'", "was deleted since");
+    assertThat(declare("'invoicing', '{log.*}', 'beginning'")).isEqualTo("created");
+    assertQueued("invoicing", "A1", "A2", "B1", "B2");
+  }
+
+  @Test
+  void addedKindGetsItsStoredEventsUnlessItStartsNow() throws SQLException {
+    var second = addSecondSource();
+    declare("'mail', '{log.noted}'");
+    apply(logged("A", 1), event("A", 2, "log.b", "{}"), event("A", 3, "log.c", "{}"));
+    applyTo(second, event("B", 1, "log.b", "{}"), event("B", 2, "log.d", "{}"), logged("B", 3));
+    assertQueued("mail", "A1", "B3");
+    handle("mail");
+
+    declare("'mail', '{log.c}', 'now'");
+    declare("'mail', '{log.b}'");
+    assertQueued("mail", "A2", "B1");
+    assertThat(
+            consumer
+                .tables()
+                .rows("SELECT is_history FROM subscription_event WHERE replayed_at > 0"))
+        .containsExactly("0");
+    consumer.tables().beside(OTHER_SOURCE).change("UPDATE effect SET at = 1");
+    declare("'mail', '{log.d}', 'beginning'");
+
+    assertQueued("mail", "A2", "B1", "B2");
+    awaitStatus("mail", "/lag", 3);
+    assertThat(status("mail").path("missed").asInt(-1)).isZero();
+  }
+
+  @Test
+  void kindThatIsAddedDuringABackfillWaitsForItOverARestart() throws SQLException {
+    declare("'mail', '{log.noted}'");
+    apply(logged("A", 1), event("A", 2, "log.b", "{}"), event("A", 3, "log.c", "{}"));
+    assertQueued("mail", "A1");
+    var busy = worker();
+    assertThat(query(busy, "SELECT flow_id FROM $.take('mail')")).containsExactly("A");
+    declare("'mail', '{log.b}'");
+    eventually(
+        () -> assertThat(consumer.tables().rows("SELECT 1 FROM subscription_miss")).hasSize(1));
+    assertThat(status("mail").path("missed").asInt(-1)).isZero();
+
+    declare("'mail', '{log.c}'");
+    restart();
+    busy.commit();
+
+    assertQueued("mail", "A2", "A3");
+    awaitStatus("mail", "/lag", 2);
+    assertThat(status("mail").path("missed").asInt(-1)).isZero();
+  }
+
+  @Test
+  void formerNameHandsOverItsProgressOnceAndStaysPaused() throws Exception {
+    declare("'billing', '{log.noted}'");
+    apply(logged("A", 1));
+    assertQueued("billing", "A1");
+    handle("billing");
+    apply(logged("A", 2), event("A", 3, "log.b", "{}"));
+
+    List<Future<String>> calls = new ArrayList<>();
+    try (var threads = Executors.newCachedThreadPool()) {
+      for (var replica : List.of(worker(), worker(), worker())) {
+        calls.add(
+            threads.submit(() -> declare(replica, "'invoicing', '{log.*}', 'formerly:billing'")));
+      }
+    }
+
+    assertThat(calls)
+        .map(Future::get)
+        .containsExactlyInAnyOrder("created", "unchanged", "unchanged");
+    assertQueued("invoicing", "A2", "A3");
+    assertThat(declare("'billing', '{log.noted}'")).isEqualTo("unchanged");
+    assertThat(status("billing").toString()).contains("has moved to subscription invoicing");
+    assertRefused("'third', '{log.*}', 'formerly:billing'", "has moved to subscription invoicing");
+    assertRefused("'third', '{log.*}', 'formerly:biling'", "needs a start");
+    assertThat(declare("'third', '{log.*}', 'formerly:biling,now'")).isEqualTo("created");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "order.payed, order.paid",
+    "order.Placed, order.placed",
+    "order.place, order.placed",
+    "order.palced, order.placed",
+    "order.nottted, order.noted",
+    "orders.placed, order.placed",
+    "orders.*, order.*",
+    "order.packed,",
+    "order.refunded,",
+    "order.paid2,",
+    "order.@erased,",
+    "invoice.paid,",
+    "log.anything,",
+    "*,"
+  })
+  void kindIsAFaultOnlyIfItResemblesARegisteredOne(String kind, @Nullable String meant)
+      throws SQLException {
+    declare("'mail', ARRAY['%s']".formatted(kind));
+    consumer.tables().change("REVOKE ALL ON FUNCTION subscribe FROM %s_worker".formatted(schema));
+    HostileSession.changeSettings(app);
+    var check = "SELECT coalesce($.check_kinds('mail', ARRAY['%s']), 'fine')".formatted(kind);
+
+    assertThat(query(app, check).getFirst())
+        .containsPattern(
+            meant == null
+                ? "^fine$"
+                : "handler of \\Q%s\\E is never .* mean \\Q%s?".formatted(kind, meant));
+    assertThat(
+            consumer
+                .send("PUT", "/subscriptions/put", "{\"kinds\":[\"%s\"]}".formatted(kind))
+                .body())
+        .contains(meant == null ? "created" : "Did you mean " + meant);
   }
 
   @Test
@@ -104,7 +239,9 @@ class SubscribeTest extends TakeFixture {
                     .formatted(schema))) {
       assertThat(row.next() ? row.getString(1) : "").isEqualTo("kept");
       assertThat((Throwable) statement.getWarnings())
-          .hasMessageContaining("does not get [\"log.other\",\"order.*\"]");
+          .hasMessageContainingAll(
+              "log.other is never called", "order.* is never called", "PUT /subscriptions/stock")
+          .hasMessageNotContaining("log.*");
     }
     app.commit();
     assertThat(kinds("stock")).isEqualTo("[\"log.noted\"]");
@@ -131,7 +268,7 @@ class SubscribeTest extends TakeFixture {
     declare("'mail', '{*}'");
     consumer.deleteAnyway("/subscriptions/mail");
 
-    assertThat(declare("'mail', '{*}'")).isEqualTo("created");
+    assertThat(declare("'mail', '{*}', 'beginning'")).isEqualTo("created");
 
     assertQueued("mail", "A1");
     assertThat(query(app, "SELECT flow_id FROM $.take('mail')")).isEmpty();
@@ -180,7 +317,7 @@ class SubscribeTest extends TakeFixture {
             "'mail', NULL", "would have 0 kinds",
             "'full', '{NULL}'", "must be a kind",
             "'full', '{a.more}'", "would have 101 kinds",
-            "'mail', '{*}', 'later'", "beginning or now");
+            "'mail', '{*}', 'later'", "beginning, now or");
     for (var refusal : refusals.entrySet()) {
       assertRaises(() -> declare(refusal.getKey()), "22023", refusal.getValue());
       app.rollback();
@@ -259,6 +396,19 @@ class SubscribeTest extends TakeFixture {
     consumer.deleteAnyway("/subscriptions/mail");
     declareAs("running", "log.a");
     assertThat(consumer.get("/subscriptions/mail").status()).isEqualTo(404);
+  }
+
+  private void assertRefused(String arguments, String message) throws SQLException {
+    assertRaises(() -> declare(arguments), "22023", message);
+    app.rollback();
+  }
+
+  /** Handles what is queued in all sources. */
+  private void handle(String name) throws SQLException {
+    while (!query(app, "SELECT flow_id FROM $.take('%s')".formatted(name)).isEmpty()) {
+      app.commit();
+    }
+    app.commit();
   }
 
   private void ageClaims() {

@@ -20,8 +20,6 @@ const worker = new Worker(DATABASE_URL, 'demo_billing')
   .on<{ total: number }>('demo_order.placed', async (event, db) => {
     await db.query('INSERT INTO demo_invoice VALUES ($1, $2)', [event.flowId, event.payload.total]);
   });
-// A kind that you add to a subscription gets only later events, so subscribe before you append.
-await worker.subscribe();
 worker.start();
 
 // The order and its event commit together, or neither does.

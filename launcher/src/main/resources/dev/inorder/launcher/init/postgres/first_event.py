@@ -23,9 +23,6 @@ def bill(event: inorder.Event[dict[str, float]], db: psycopg.Connection) -> None
 
 
 def main() -> None:
-    # A kind that you add to a subscription gets only later events, so subscribe before you append.
-    worker.subscribe()
-
     order = f"demo_order:{uuid.uuid4().hex[:8]}"
     with psycopg.connect(DATABASE_URL, autocommit=True) as db:
         db.execute("CREATE TABLE IF NOT EXISTS demo_order (id text PRIMARY KEY, total numeric)")

@@ -152,8 +152,8 @@ public final class EmbeddedNode implements SmartLifecycle, NodeHealth {
   }
 
   private void startPrepared(PreparedNode prepared, DataSource source) {
-    // Before the node applies an event of a new kind, and again in case it creates the schema.
-    declarations.declare();
+    // These would leave out what the node applies before they are declared.
+    declarations.declareFromNow();
     var node = prepared.start();
     run =
         new Run(

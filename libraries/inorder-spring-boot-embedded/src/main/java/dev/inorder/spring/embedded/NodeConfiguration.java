@@ -68,7 +68,7 @@ final class NodeConfiguration {
       throw new CannotStart(
           "The handlers would get nothing, because inorder.embedded.own-events is false and inorder.upstreams is empty. Switch the first on, or add an upstream");
     }
-    var node = IsolatedNode.prepare(new NodeHost(file, flows, login, hasPorts, kinds, workers));
+    var node = IsolatedNode.prepare(new NodeHost(file, flows, login, hasPorts, workers));
     if (!node.hasTokens()) {
       embedded.mounts().stream()
           .filter(mount -> mount.role().isEmpty())

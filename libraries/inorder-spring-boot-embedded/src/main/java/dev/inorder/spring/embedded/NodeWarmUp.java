@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -39,8 +38,7 @@ record NodeWarmUp() implements BeanFactoryPostProcessor {
               new PathMatchingResourcePatternResolver(loader), FlowResources.DEFAULT_LOCATION);
       Map<String, Object> file =
           Map.of("name", "warm-up", "database", URL, "flows", NodeConfiguration.NO_FLOWS);
-      IsolatedNode.warmUp(
-          new NodeHost(file, flows, Optional.empty(), false, Set.of(), name -> false));
+      IsolatedNode.warmUp(new NodeHost(file, flows, Optional.empty(), false, name -> false));
       // Reading the settings of a data source opens no connection.
       ConnectionRecipe.of(new SimpleDriverDataSource(new Driver(), URL));
     } catch (IOException | SQLException | RuntimeException e) {

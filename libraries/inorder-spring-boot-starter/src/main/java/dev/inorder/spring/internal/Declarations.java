@@ -10,6 +10,9 @@ public interface Declarations {
   /** Declares them all, or throws. It does nothing while the consumer's schema is missing. */
   void declare();
 
+  /** Does the same for those that start now. */
+  void declareFromNow();
+
   /** The kinds and wildcards that the handlers name. */
   Set<String> kinds();
 }

@@ -60,7 +60,7 @@ class MistakesIT extends Applications {
   static class Mistyped {
     @InorderHandler(
         subscription = "sales",
-        kinds = {"sale.made", "sale.mdae", "sales.made", "future.made", "sale.*"})
+        kinds = {"sale.mdae", "sales.made", "future.made", "sale.*"})
     void handle() {}
   }
 
@@ -140,7 +140,7 @@ class MistakesIT extends Applications {
 
   @Test
   @Tag("one-boot")
-  void kindsThatAnUpstreamLacksAreReportedAtEachStart(CapturedOutput output) {
+  void misspeltKindsOfAnUpstreamAreReportedAtEachStart(CapturedOutput output) {
     var shop =
         start(
             Database.create(),
@@ -159,7 +159,7 @@ class MistakesIT extends Applications {
       expected.addAll(List.of("sale.mdae", "sales.made"));
       eventually(() ->
           assertThat(
-                  Pattern.compile("names the kind (\\S+),")
+                  Pattern.compile("handler of (\\S+) is never called")
                       .matcher(output.getAll())
                       .results()
                       .map(found -> found.group(1)))

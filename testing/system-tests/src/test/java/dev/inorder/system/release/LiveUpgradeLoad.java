@@ -4,8 +4,8 @@ import static dev.inorder.fixtures.Takes.confirming;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.inorder.system.handlers.Jdbc;
 import dev.inorder.fixtures.Takes;
+import dev.inorder.system.handlers.Jdbc;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;

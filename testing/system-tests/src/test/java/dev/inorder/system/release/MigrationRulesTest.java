@@ -53,6 +53,8 @@ class MigrationRulesTest {
           "rows purged_queue.*",
               "Its rows become queues, which 0.5 examines too. See PostgresLostSubscriptionTest.",
           "rows subscription_feed.*", "These are the same rows.",
+          "function -.subscribe",
+              "Only its default changes, and 0.5 passes a start. See RollbackIT.",
           "trigger subscription_cursor.subscription_guard",
               "It passes the libraries of 0.5, and workers that call done. See RollbackIT.");
 

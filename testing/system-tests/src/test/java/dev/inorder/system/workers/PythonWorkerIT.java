@@ -1,7 +1,9 @@
 package dev.inorder.system.workers;
 
+import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -12,5 +14,10 @@ class PythonWorkerIT extends WorkerContract {
   @Override
   List<Adapter> adapters() {
     return Adapter.ofPython();
+  }
+
+  @Test
+  void kindWithoutAHandlerIsRemoved() throws SQLException {
+    assertThatKindWithoutAHandlerIsRemoved();
   }
 }

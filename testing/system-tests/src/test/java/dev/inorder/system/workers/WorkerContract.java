@@ -72,7 +72,10 @@ abstract class WorkerContract {
   @BeforeEach
   void subscribe() {
     name = "test" + ++tests;
-    assertThat(consumer.put("/subscriptions/" + name, "{\"kinds\":[\"job.*\"]}").status())
+    assertThat(
+            consumer
+                .put("/subscriptions/" + name, "{\"kinds\":[\"job.*\"],\"from\":\"now\"}")
+                .status())
         .isEqualTo(201);
   }
 
@@ -258,6 +261,24 @@ abstract class WorkerContract {
       own.restore();
       appendAtOtherUpTo(9, own, names);
     }
+  }
+
+  /** It takes a minute, which is the time to the worker's first renewal. */
+  void assertThatKindWithoutAHandlerIsRemoved() throws SQLException {
+    sql("UPDATE inbox.subscription SET declared = 2 WHERE name = ?", name);
+    sql(
+        "SELECT inbox.subscribe(?, '{old.gone}') FROM set_config('inorder.worker', 'starting', true)",
+        name);
+    start(adapters().getFirst(), "");
+    sql(
+        "UPDATE inbox.subscription SET renewed_at = inbox.subscription_now(), claims = claims || '{\"old.gone\": 1}' WHERE name = ?",
+        name);
+
+    await()
+        .untilAsserted(() ->
+            assertThat(consumer.get("/subscriptions/" + name).body().path("kinds").toString())
+                .contains("job.*")
+                .doesNotContain("old.gone"));
   }
 
   private void appendAtOtherUpTo(int last, ApplicationNode own, List<String> subscriptions) {

@@ -6,8 +6,8 @@ BEGIN
   IF wanted IS NULL OR wanted !~ '^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$' THEN
     RAISE 'the subscription''s name must be 1 to 64 letters, digits, _ or -, starting with a letter or digit'
     USING ERRCODE = 'invalid_parameter_value';
-  ELSIF start IS NULL OR start NOT IN ('beginning', 'now') THEN
-    RAISE 'start must be beginning or now' USING ERRCODE = 'invalid_parameter_value';
+  ELSIF start NOT IN ('beginning', 'now') THEN
+    RAISE 'start must be beginning, now or formerly:NAME' USING ERRCODE = 'invalid_parameter_value';
   ELSIF coalesce(cardinality(kinds), 0) NOT BETWEEN 1 AND 100 THEN
     RAISE 'subscription % would have % kinds, but must have 1 to 100; use prefixes such as order.*',
       quote_literal(wanted), coalesce(cardinality(kinds), 0) USING ERRCODE = 'invalid_parameter_value';

@@ -4,29 +4,20 @@ CREATE OR REPLACE FUNCTION subscription_create(wanted text, kinds text[], start 
 DECLARE
   was_deleted constant boolean := EXISTS (
     SELECT FROM audit WHERE strpos(entry, format('"act":"delete","subject":"subscription %s"', wanted)) > 0);
-  positions pg_catalog.jsonb := '{}';
-  place pg_catalog.name;
+  positions pg_catalog.jsonb;
 BEGIN
-  PERFORM subscription_check(wanted, kinds, start);
   IF (SELECT count(*) FROM subscription WHERE name <> wanted) >= 64 THEN
     RAISE 'subscription % exceeds the limit of 64 subscriptions', quote_literal(wanted)
     USING ERRCODE = 'invalid_parameter_value';
   END IF;
-  FOR place IN SELECT * FROM subscription_schemas() WHERE start = 'now' LOOP
-    BEGIN
-      EXECUTE format('SELECT $1 || jsonb_build_object(id, (SELECT coalesce(max(position), 0) FROM %I.effect)) FROM %1$I.identity', place)
-      INTO STRICT positions USING positions;
-    EXCEPTION WHEN syntax_error_or_access_rule_violation OR invalid_schema_name THEN
-      -- It starts at its first event, so that none is skipped.
-      RAISE WARNING 'the source in schema % is unusable: %', place, SQLERRM;
-    END;
-  END LOOP;
+  positions := subscription_start(wanted, NULL, kinds, '{}', start);
   INSERT INTO subscription (name, id, definition, declared, starts, paused_at, paused_reason)
   VALUES (wanted, greatest(1, ('x' || right(gen_random_uuid()::text, 12))::bit(48)::bigint),
-    json_build_object('kinds', ARRAY(SELECT DISTINCT unnest(kinds) ORDER BY 1), 'from', start), 2, positions,
+    json_strip_nulls(json_build_object('kinds', ARRAY(SELECT DISTINCT unnest(kinds) ORDER BY 1), 'from', start)), 2,
+    CASE start WHEN 'now' THEN positions ELSE '{}' END,
     CASE WHEN was_deleted THEN subscription_now() END,
     CASE WHEN was_deleted THEN format('it was deleted, but an application still declares it; resume to handle events from %s,'
-      ' or delete it again once that application has stopped', start) END)
+      ' or delete it again once that application has stopped', coalesce(start, 'beginning')) END)
   ON CONFLICT DO NOTHING;
   IF NOT FOUND THEN
     RETURN false;
