@@ -126,7 +126,7 @@ class ReaderRecoveryTest extends Network {
     orders.producer(
         "DELETE",
         "/readers/" + orders.producer("/readers/payments").at("/copies/0/name").asText(),
-        SIGNED);
+        Network.FORCED);
     assertThat(check(payments, orders).ok()).contains("1 pending");
     assertThat(payments.consumer("/projection/A?source=orders").path("erasure").asText())
         .isEqualTo("erasing");
