@@ -32,6 +32,33 @@ class AbsentRowsTest extends TunedNetwork {
       END LOOP; END'\
       """;
 
+  /** The lock on {@code reader} holds the first fetch until the rewrite has begun. */
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void fetchThatWaitsForARewritePassesOverNothing() throws Exception {
+    var orders = orders(Engine.POSTGRES);
+    orders.append("order.noted", "A", 1, 2);
+    var payments = node(Engine.SQLITE, "payments");
+    try (var gate = connect(orders);
+        var admin = connect(orders)) {
+      execute(gate, "BEGIN; LOCK outbox.reader IN SHARE MODE");
+      payments.start(upstreams(orders.asUpstream(BEGINNING)));
+      awaitWaiting(orders, "INSERT INTO reader");
+      execute(admin, "BEGIN; " + TableRewrite.of("outbox.outbox_log"));
+      execute(gate, "COMMIT");
+      awaitWaiting(orders, "SELECT position, event_id");
+      execute(admin, "COMMIT");
+    }
+
+    eventually(() -> assertThat(payments.handled("orders", "A")).containsExactly("A-1", "A-2"));
+  }
+
+  private static void awaitWaiting(TestNode node, String statement) {
+    var waiting =
+        "SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock' AND query ~ '%s'";
+    eventually(() -> assertThat(node.rows(waiting.formatted(statement))).isNotEmpty());
+  }
+
   /** Each flow has one event, so that no later one reveals a loss. */
   @Test
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
@@ -136,9 +163,8 @@ class AbsentRowsTest extends TunedNetwork {
               .stream()
               .map(read -> threads.submit(() -> orders.rows("SELECT " + read)))
               .toList();
-      var waiting =
-          "SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'";
-      eventually(() -> assertThat(orders.rows(waiting)).hasSize(2));
+      awaitWaiting(orders, "read_flow");
+      awaitWaiting(orders, "read_events");
       execute(admin, "COMMIT");
 
       for (var read : reads) {
