@@ -53,7 +53,7 @@ class HandlerValidationIT {
     @InorderHandler(
         subscription = "s",
         kinds = "a.b",
-        schema = {1, 2})
+        schema = {2, 3})
     void old() {}
 
     @InorderHandler(subscription = "s", kinds = "a.b", schema = 2)

@@ -8,7 +8,7 @@ DECLARE
   renewals integer;
   callers pg_catalog.text;
 BEGIN
-  -- After RESET ALL the counts are empty, and only a library's word remains.
+  -- After RESET ALL the counts are empty, and only a library's guard can confirm.
   IF current_setting('inorder.taken') = coalesce(current_setting('inorder.done', true), '') AND (CASE current_setting('inorder.guard', true)
     WHEN 'on' THEN false WHEN 'off' THEN true ELSE current_setting('inorder.taken') <> '' END) THEN
     RETURN NULL;
@@ -31,12 +31,12 @@ BEGIN
     RETURN NULL;
   ELSIF EXISTS (SELECT FROM pg_cursors WHERE name = 'inorder_guard') THEN
     EXECUTE 'MOVE inorder_guard';
-  ELSIF current_setting('inorder.guard', true) = 'on' THEN
-    RAISE 'Only Inorder may commit. Return from the handler instead, and do not run CLOSE ALL'
-    USING ERRCODE = 'invalid_transaction_termination';
+  ELSIF current_setting('inorder.guard', true) = 'on' OR current_setting('inorder.taken') = '' THEN
+    RAISE 'Only Inorder may commit. Return from the handler instead, and do not run CLOSE ALL or RESET ALL'
+    USING ERRCODE = 'invalid_transaction_termination', HINT = 'In plain SQL, call done before you commit, and RESET ALL only afterwards.';
   END IF;
   RAISE 'this transaction took % events and confirmed %, so it is rolled back. Handle every row of take, and call done(number of rows) before you commit',
-    coalesce(nullif(current_setting('inorder.taken'), ''), 'some'), concat('0', current_setting('inorder.done', true))::bigint
+    current_setting('inorder.taken'), concat('0', current_setting('inorder.done', true))::bigint
   USING ERRCODE = 'invalid_transaction_termination',
     HINT = 'Turn autocommit off. A LIMIT, a WHERE, a join or fetching one row hides events; to get fewer, pass max_events to take. To only look, use peek.';
 END $$;
