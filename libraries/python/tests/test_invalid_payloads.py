@@ -6,7 +6,7 @@ from typing import Annotated, Literal
 import jsonschema
 import pytest
 import sqlalchemy
-from pydantic import AfterValidator, BaseModel, Field
+from pydantic import AfterValidator, BaseModel, Field, RootModel
 from test_schemas import register
 
 import inorder
@@ -64,7 +64,7 @@ def wrapping(event):
         (annotated(Incomplete), "/total: missing"),
         (annotated(Custom), "/iban: value_error"),
         (annotated(Faulty), "the payload caused KeyError"),
-        (annotated(Annotated[Card | Cash, Field(discriminator="iban")]), "/: union_tag_invalid"),
+        (annotated(RootModel[Annotated[Card | Cash, Field(discriminator="iban")]]), "/: union_tag_invalid"),
         (wrapping, "/iban: string_too_long, max_length=4 (RuntimeError)"),
         (lambda event: jsonschema.validate(event.payload, {"properties": {"iban": {"type": "number"}}}), "/iban: violates type"),
     ],
