@@ -3,6 +3,8 @@ package dev.inorder.kit.service;
 import dev.inorder.kit.service.Settings.SettingsInvalid;
 import dev.inorder.kit.text.TextFile;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -11,13 +13,18 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
- * The tokens or secrets in a file, reloaded when it changes. If it becomes invalid, empty or
- * unreadable, the previous entries stay, except those that are commented out.
+ * The tokens or secrets in a file, reloaded when it changes. An entry of a list is valid only while
+ * the file has it, even if the rest is invalid. A single entry is used until it is replaced.
  */
 final class SecretFile<T> implements Supplier<T> {
   static final Duration REST = Duration.ofSeconds(1);
+
+  /** A file that is empty or invalid may be in the middle of a rewrite, which gets this long. */
+  private static final Duration REWRITE = Duration.ofMillis(200);
+
   private static final Logger LOG = LoggerFactory.getLogger("inorder");
 
   private final Path file;
@@ -56,24 +63,45 @@ final class SecretFile<T> implements Supplier<T> {
 
   private void lookAgain() {
     synchronized (lock) {
-      var found = read(file);
-      if (found.equals(text)) {
-        return;
-      }
-      text = found;
-      if (found.isBlank()) {
-        LOG.warn("{} is empty or unreadable; the previous entries stay valid", format.source());
-        return;
-      }
       try {
-        use(format.entries(found));
-        LOG.info("{} has changed; valid entries: {}", file, entries.size());
-      } catch (SettingsInvalid e) {
-        if (format.none().isPresent()) {
-          use(entries.stream().filter(SecretFormat.commentedOut(found).negate()).toList());
+        var found = read();
+        if (!found.equals(text) && !isComplete(found)) {
+          Thread.sleep(REWRITE);
+          found = read();
         }
-        LOG.warn("{}; previous entries that stay valid: {}", e.getMessage(), entries.size());
+        if (!found.equals(text)) {
+          text = found;
+          load();
+        }
+      } catch (IOException e) {
+        LOG.warn(
+            "failed to read {}; the previous entries stay valid: {}",
+            format.source(),
+            e.toString());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
       }
+    }
+  }
+
+  private boolean isComplete(String found) {
+    try {
+      return !format.entries(found).isEmpty();
+    } catch (SettingsInvalid e) {
+      return false;
+    }
+  }
+
+  private void load() {
+    try {
+      use(format.entries(text));
+      LOG.atLevel(entries.isEmpty() ? Level.WARN : Level.INFO)
+          .log("{} has changed; valid entries: {}", file, entries.size());
+    } catch (SettingsInvalid e) {
+      if (format.none().isPresent()) {
+        use(entries.stream().filter(SecretFormat.written(text)::contains).toList());
+      }
+      LOG.warn("{}; previous entries that stay valid: {}", e.getMessage(), entries.size());
     }
   }
 
@@ -82,11 +110,11 @@ final class SecretFile<T> implements Supplier<T> {
     entries = next;
   }
 
-  /** One that cannot be read is as good as an empty one. */
-  private static String read(Path file) {
+  /** A file that was deleted or locked away is empty. Other failures say nothing about its text. */
+  private String read() throws IOException {
     try {
       return TextFile.read(file);
-    } catch (IOException e) {
+    } catch (NoSuchFileException | AccessDeniedException e) {
       return "";
     }
   }

@@ -1,6 +1,5 @@
 package dev.inorder.kit.service;
 
-import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
 import dev.inorder.kit.service.Settings.SettingsInvalid;
@@ -8,8 +7,8 @@ import dev.inorder.kit.text.TextFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -58,15 +57,9 @@ record SecretFormat<T>(
                 "%s has %d entries; expected %s".formatted(source, entries.size(), rule)));
   }
 
-  /** Tests whether an entry occurs only in comments, even if other lines are invalid. */
-  static Predicate<String> commentedOut(String text) {
-    var active = text.lines().flatMap(SecretFormat::active).collect(toSet());
-    var comments =
-        text.lines()
-            .flatMap(line -> Stream.of(COMMENT.split(line, 2)).skip(1))
-            .flatMap(SecretFormat::split)
-            .collect(joining(" "));
-    return entry -> !active.contains(entry) && comments.contains(entry);
+  /** What stands outside comments, whether it is valid or not. */
+  static Set<String> written(String text) {
+    return text.lines().flatMap(SecretFormat::active).collect(toSet());
   }
 
   private static Stream<String> active(String line) {

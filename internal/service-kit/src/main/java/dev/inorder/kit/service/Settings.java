@@ -199,7 +199,7 @@ public final class Settings {
     return readSecret(name, source -> new SecretFormat<>(source, rule, parse, Optional.empty()));
   }
 
-  /** A list of {@link #secret}s, which becomes {@code none} when all are commented out. */
+  /** A list of {@link #secret}s, which becomes {@code none} when its file has none left. */
   public <T> Optional<Supplier<T>> secrets(
       String name, String rule, Function<String, Optional<T>> parse, T none) {
     return readSecret(name, source -> new SecretFormat<>(source, rule, parse, Optional.of(none)));

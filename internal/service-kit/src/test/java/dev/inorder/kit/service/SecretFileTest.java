@@ -30,17 +30,6 @@ class SecretFileTest {
     assertThat(reloaded(secret, "a:2")).isEqualTo("a:2");
   }
 
-  @Test
-  void whatCannotBeUnderstoodOrIsGoneChangesNothing() throws Exception {
-    var secret = open("a:1");
-    assertThat(reloaded(secret, "")).isEqualTo("a:1");
-    assertThat(reloaded(secret, "two")).isEqualTo("a:1");
-    Files.delete(file());
-    clock.addAndGet(SecretFile.REST.toNanos());
-    assertThat(secret.get()).isEqualTo("a:1");
-    assertThat(reloaded(secret, "a:3")).isEqualTo("a:3");
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"#", "  # ", "## old: ", "//", "; ", "-- "})
   void commentingOutRevokesEvenTheLastEntry(String comment) throws Exception {
