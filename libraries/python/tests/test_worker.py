@@ -2,7 +2,6 @@
 
 import asyncio
 import os
-import re
 import sys
 import threading
 from concurrent.futures import Future, ThreadPoolExecutor
@@ -370,13 +369,23 @@ def test_handler_gets_only_its_versions_and_another_version_fails(worker, append
     assert (seen, warnings()) == ([("second", 2), ("first", 1)], [])
 
 
-def test_handler_without_a_version_gets_all_with_one_warning_each(worker, append_version, name, eventually, warnings):
+@pytest.mark.parametrize("kind", ["a", "*"])
+def test_handler_without_a_version_gets_only_the_first(kind, worker, append_version, name, fails_with):
     seen = []
-    worker.on(f"{name}.a")(lambda event: seen.append(event.schema))
-    append_version(1, 2, 2, 3)
+    worker.on(f"{name}.{kind}")(lambda event: seen.append(event.schema))
+    append_version(1, 2, 1)
     with worker:
-        eventually(lambda: seen == [1, 2, 2, 3])
-    assert [re.search(r"gets version (\d).*schema=", each)[1] for each in warnings()] == ["2", "3"]
+        assert fails_with("Add one with schema=2")
+    assert seen == [1]
+
+
+def test_handler_of_all_versions_gets_those_that_no_other_names(worker, append_version, name, eventually):
+    seen = []
+    worker.on(f"{name}.a", schema="*")(lambda event: seen.append(event.schema))
+    worker.on(f"{name}.a", schema=2)(lambda event: seen.append("second"))
+    append_version(1, 2, 3)
+    with worker:
+        assert eventually(lambda: seen == [1, "second", 3])
 
 
 def test_scoped_session_is_the_handlers_session(url, append, name, rows, eventually, warnings):

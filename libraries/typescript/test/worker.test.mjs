@@ -208,7 +208,7 @@ test('a handler runs in a child of the appending span', async t => {
 });
 
 test('a handler gets the versions that it names, and another version fails despite a wildcard', async t => {
-  const { name, worker, runUntil, failed, logged } = setUp(t);
+  const { name, worker, runUntil, failed } = setUp(t);
   const type = `v${name}`;
   const versions = { 1: { type: 'object' }, 2: { type: 'object' }, 3: { type: 'object' } };
   const body = JSON.stringify({ type, initial: 'open', states: { open: { on: { a: 'open', b: 'open' } } }, events: { a: versions, b: versions } });
@@ -216,7 +216,7 @@ test('a handler gets the versions that it names, and another version fails despi
   const seen = [];
   const handler = label => async event => seen.push(`${label} ${event.schema}`);
   worker.on(`${type}.a`, handler('old'), { schema: 1 }).on(`${type}.a`, handler('new'), { schema: [2] });
-  worker.on(`${type}.b`, handler('any')).on(`${type}.b`, handler('third'), { schema: 3 });
+  worker.on(`${type}.b`, handler('any'), { schema: '*' }).on(`${type}.b`, handler('third'), { schema: 3 });
   worker.on(`${type}.*`, handler('wildcard'));
   for (const [kind, schema] of ['b1', 'b2', 'b2', 'b3', 'a1', 'a2', 'a3']) {
     await transaction(pool, db => append(db, name, `${type}.${kind}`, {}, { schema: Number(schema) }));
@@ -225,8 +225,15 @@ test('a handler gets the versions that it names, and another version fails despi
   await runUntil(() => seen.length > 6 || failed('no handler for version 3'));
 
   assert.deepEqual(seen, ['any 1', 'any 2', 'any 2', 'third 3', 'old 1', 'new 2']);
-  assert.equal(logged.filter(message => message.includes('names no version, and got version 2')).length, 1);
-  assert.equal(logged.filter(message => message.includes('names no version')).length, 1);
+});
+
+test('a take in the transaction of an application must be confirmed', async t => {
+  const { name, add } = setUp(t);
+  await consumer('PUT', `/subscriptions/${name}`, { kinds: [`job.${name}.a`] });
+  await add('a');
+  await eventually(async () => (await pool.query('SELECT FROM inbox.peek($1)', [name])).rowCount);
+
+  await assert.rejects(transaction(pool, db => db.query('SELECT FROM inbox.take($1)', [name])), /took 1 events and confirmed 0/);
 });
 
 test('a big integer is exact on request, and otherwise rounded with one warning', async t => {

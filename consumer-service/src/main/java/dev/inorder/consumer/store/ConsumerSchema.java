@@ -75,6 +75,7 @@ public final class ConsumerSchema {
           List.of(
               "position_raise",
               "position_refresh",
+              "snapshot_require",
               "position_order",
               "inbox_insert",
               "inbox_delete",

@@ -52,9 +52,9 @@ public final class InorderAutoConfiguration {
       InorderProperties properties,
       ListableBeanFactory beans,
       Environment environment) {
-    UnknownProperties.warn(environment, "inorder.handlers", InorderProperties.Handlers.class);
-    UnknownProperties.warn(environment, "inorder.outbox", InorderProperties.Outbox.class);
-    UnknownProperties.warn(environment, "inorder.inbox", InorderProperties.Inbox.class);
+    UnknownProperties.refuse(environment, "inorder.handlers", InorderProperties.Handlers.class);
+    UnknownProperties.refuse(environment, "inorder.outbox", InorderProperties.Outbox.class);
+    UnknownProperties.refuse(environment, "inorder.inbox", InorderProperties.Inbox.class);
     var primary =
         hasDatabase(beans, manager)
             ? manager.getObject()

@@ -113,7 +113,9 @@ class AbsentRowsTest extends TunedNetwork {
   @Test
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
   void applicationWithAnOlderSnapshotGetsTheRightResultOrASerializationFailure() throws Exception {
-    var orders = orders(Engine.POSTGRES);
+    var orders = node(Engine.POSTGRES, "orders").define("order", "");
+    orders.start(upstreams(orders.asUpstream(BEGINNING)));
+    orders.rows("SELECT inbox.subscribe('stock', '{order.*}', 'beginning')");
     orders.append("order.noted", "A", 1, 2);
     var calls =
         List.of(
@@ -122,8 +124,12 @@ class AbsentRowsTest extends TunedNetwork {
             "SELECT outbox.append('A', 'order.noted', expected_seq => 2)",
             "SELECT outbox.erase('A')",
             "SELECT seq FROM outbox.read_flow('A', 'order')",
-            "SELECT count(*) FROM outbox.read_events('A')");
-    var results = List.of("1", "2", "3", "3", "2", "2");
+            "SELECT count(*) FROM outbox.read_events('A')",
+            // Taking nothing is right too, because the events then stay in the queue.
+            "SELECT coalesce(string_agg(source || seq || payload, ''), 'orders1{\"n\":1}orders2{\"n\":1}') FROM inbox.take('stock')");
+    var results = List.of("1", "2", "3", "3", "2", "2", "orders1{\"n\":1}orders2{\"n\":1}");
+    eventually(() ->
+        assertThat(orders.rows("SELECT count(*) FROM inbox.peek('stock')")).containsExactly("2"));
     orders.stop();
     orders.inOutbox(
         """
@@ -133,7 +139,7 @@ class AbsentRowsTest extends TunedNetwork {
 
     try (var admin = connect(orders);
         var session = connect(orders)) {
-      for (var table : orders.rows(TABLES.formatted("outbox"))) {
+      for (var table : orders.rows(TABLES.formatted("(outbox|inbox_orders)"))) {
         for (int i = 0; i < calls.size(); i++) {
           execute(session, "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1");
           execute(admin, TableRewrite.of(table));

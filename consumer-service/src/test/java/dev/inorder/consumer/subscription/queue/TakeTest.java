@@ -186,18 +186,20 @@ class TakeTest extends TakeFixture {
     worker.setAutoCommit(true);
     // One round trip, so that the rows are unlocked only for an instant.
     var retake = "BEGIN; SELECT flow_id FROM %s.take('stock')".formatted(schema);
-    var end = new AtomicReference<>("ROLLBACK; ");
+    var end = new AtomicReference<>("SELECT 0; ROLLBACK; ");
 
     eventually(() -> {
       try (var statement = worker.createStatement()) {
         statement.execute(end.get() + retake);
         statement.getMoreResults();
         statement.getMoreResults();
+        statement.getMoreResults();
         List<String> taken = new ArrayList<>();
         for (var rows = statement.getResultSet(); rows.next(); ) {
           taken.add(rows.getString(1));
         }
-        end.set(taken.contains("poison") ? "ROLLBACK; " : "COMMIT; ");
+        var done = "SELECT %s.done(%d); ".formatted(schema, taken.size());
+        end.set(done + (taken.contains("poison") ? "ROLLBACK; " : "COMMIT; "));
         handled.addAll(taken.contains("poison") ? List.of() : taken);
       }
       assertThat(handled).containsExactlyInAnyOrder("A", "B");
@@ -391,7 +393,7 @@ class TakeTest extends TakeFixture {
     // Without a collation, a call uses the compiled form that the validator has left.
     for (var stock : List.of("'stock'", HostileSession.withoutCollation("stock"))) {
       assertThat(query(worker, "SELECT $.fail(" + stock + ", 'A', 1, 'why')")).containsExactly("t");
-      assertThatCode(() -> query(worker, "SELECT $.take(" + stock + ", 1)"))
+      assertThatCode(() -> query(worker, "SELECT * FROM $.take(" + stock + ", 1)"))
           .doesNotThrowAnyException();
       worker.commit();
     }

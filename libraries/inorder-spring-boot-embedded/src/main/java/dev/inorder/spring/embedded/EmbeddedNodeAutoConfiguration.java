@@ -32,7 +32,7 @@ import org.springframework.core.env.Environment;
 @ConditionalOnProperty(name = "inorder.embedded.enabled", matchIfMissing = true)
 public final class EmbeddedNodeAutoConfiguration {
   EmbeddedNodeAutoConfiguration(Environment environment) {
-    UnknownProperties.warn(environment, EmbeddedProperties.PREFIX, EmbeddedProperties.class);
+    UnknownProperties.refuse(environment, EmbeddedProperties.PREFIX, EmbeddedProperties.class);
   }
 
   @Bean

@@ -3,7 +3,6 @@ package dev.inorder.spring.internal;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.apache.commons.logging.LogFactory;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -11,16 +10,15 @@ import org.springframework.boot.context.properties.source.IterableConfigurationP
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/**
- * Warns of misspelt properties. They do not stop the start, because released versions ignored them.
- */
+/** Refuses misspelt properties, because their defaults would apply instead. */
 public final class UnknownProperties {
+  /** Kubernetes sets such variables for a service that is named like a prefix. */
+  private static final String SERVICE_LINK = "[.](service[.](host|port)|port)\\b.*";
+
   private UnknownProperties() {}
 
-  /**
-   * Warns of each property under a prefix that is no component of the record that it is bound to.
-   */
-  public static void warn(Environment environment, String prefix, Class<? extends Record> type) {
+  /** Throws if a property under a prefix is no component of the record that it is bound to. */
+  public static void refuse(Environment environment, String prefix, Class<? extends Record> type) {
     var keys =
         Stream.of(type.getRecordComponents())
             .map(component -> DataObjectPropertyName.toDashedForm(component.getName()))
@@ -40,11 +38,11 @@ public final class UnknownProperties {
         }
       }
     }
-    for (var name : unknown) {
-      LogFactory.getLog(UnknownProperties.class)
-          .warn(
-              "%s is not a property, and is ignored; the keys under %s are %s"
-                  .formatted(name, prefix, String.join(", ", keys)));
+    unknown.removeIf(name -> name.matches(prefix + SERVICE_LINK));
+    if (!unknown.isEmpty()) {
+      throw new IllegalStateException(
+          "%s is not a property; the keys under %s are %s"
+              .formatted(String.join(" or ", unknown), prefix, String.join(", ", keys)));
     }
   }
 

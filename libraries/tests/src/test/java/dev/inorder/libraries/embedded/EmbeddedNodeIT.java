@@ -38,7 +38,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 class EmbeddedNodeIT extends Applications {
   record Selective(JdbcTemplate jdbc) {
     @InorderHandler(subscription = "billing", kinds = "parcel.weighed", source = "depot")
-    void anyVersion(ReceivedEvent event) {
+    void firstVersion(ReceivedEvent event) {
       Parcels.note(jdbc, event, "depot");
     }
 

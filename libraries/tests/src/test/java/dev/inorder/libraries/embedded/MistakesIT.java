@@ -112,30 +112,31 @@ class MistakesIT extends Applications {
   }
 
   @Test
-  void misspeltKeysAreReported(CapturedOutput output) {
-    bare.withPropertyValues(
-            "inorder.handlers.concurency=4",
-            "inorder.handlers.batchSize=5",
-            "inorder.handlers.stuck.after=5s",
-            "inorder.embedded.own-event=false")
+  void misspeltKeyStopsTheStart() {
+    for (var key :
+        List.of("handlers.enabeld", "handlers.stuck.after", "inbox.shema", "embedded.own-event")) {
+      bare.withPropertyValues("inorder." + key + "=false")
+          .run(context ->
+              assertThat(context)
+                  .getFailure()
+                  .hasStackTraceContaining("inorder." + key + " is not a property"));
+    }
+  }
+
+  @Test
+  void otherSpellingsAndKubernetesServiceLinksAreAccepted() {
+    Map<String, Object> variables =
+        Map.of(
+            "INORDER_HANDLERS_POLL_INTERVAL", "1s",
+            "INORDER_HANDLERS_SERVICE_HOST", "10.0.0.1",
+            "INORDER_HANDLERS_PORT_80_TCP_PORT", "80");
+    bare.withPropertyValues("inorder.handlers.batchSize=5")
         .withInitializer(context ->
             context
                 .getEnvironment()
                 .getPropertySources()
-                .addFirst(
-                    new SystemEnvironmentPropertySource(
-                        "more-systemEnvironment", Map.of("INORDER_HANDLERS_POLL_INTERVAL", "1s"))))
+                .addFirst(new SystemEnvironmentPropertySource("more-systemEnvironment", variables)))
         .run(context -> assertThat(context).hasNotFailed());
-
-    assertThat(
-            Pattern.compile("(\\S+) is not a property")
-                .matcher(output.getAll())
-                .results()
-                .map(found -> found.group(1)))
-        .containsExactlyInAnyOrder(
-            "inorder.handlers.concurency",
-            "inorder.handlers.stuck.after",
-            "inorder.embedded.own-event");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.inorder.system.command;
 
+import static dev.inorder.fixtures.Takes.confirming;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
 class RebuildIT extends StackTest {
   private static final String HANDLE =
-      "INSERT INTO model SELECT flow_id || seq FROM take('model', %d) RETURNING step";
+      confirming("INSERT INTO model SELECT flow_id || seq FROM take('model', %d) RETURNING step");
   private static final String REASON = "--reason=ticket 42";
 
   private final String url = PostgresServer.newPlace();

@@ -23,8 +23,9 @@ import java.util.Set;
 final class Operator {
   private static final String TAKE =
       """
-      INSERT INTO app.handled (subscription, source, flow_id, seq, body)
-      SELECT ?, source, flow_id, seq, concat_ws(' ', event_id, kind, schema, payload) FROM inbox.take(?, 1000)\
+      WITH saved AS (INSERT INTO app.handled (subscription, source, flow_id, seq, body)
+      SELECT ?, source, flow_id, seq, concat_ws(' ', event_id, kind, schema, payload) FROM inbox.take(?, 1000)
+      RETURNING 1) SELECT inbox.done(count(*)) FROM saved\
       """;
 
   private final Stage stage;

@@ -153,6 +153,9 @@ BEGIN
     SELECT NULL, NULL, NULL, NULL, NULL INTO addresses, flows, first_seqs, last_seqs, stopped;
   END LOOP;
 
+  IF current_setting('transaction_isolation') <> 'read committed' THEN
+    PERFORM snapshot_require('{subscription_event, subscription_cursor, subscription_bound, source, effect, inbox_log, typed_archive, archive}');
+  END IF;
   IF contexts IS NOT NULL THEN
     setting := set_config('inorder.context', contexts::text, true)
       || set_config('inorder.replays', coalesce(array_to_string(replays, ''), ''), true);
