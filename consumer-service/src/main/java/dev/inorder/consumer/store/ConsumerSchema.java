@@ -71,7 +71,8 @@ public final class ConsumerSchema {
               "postgres/025-many-failures.sql",
               "postgres/026-previous-release.sql",
               "postgres/027-confirmed-take.sql",
-              "postgres/028-backfills.sql"),
+              "postgres/028-backfills.sql",
+              "postgres/029-no-sampled-payloads.sql"),
           List.of(
               "position_raise",
               "position_refresh",

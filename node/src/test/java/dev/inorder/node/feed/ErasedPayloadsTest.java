@@ -210,6 +210,7 @@ class ErasedPayloadsTest extends Network {
     for (var table : tables) {
       node.rows("ANALYZE " + table);
     }
+    tables.add("pg_stats");
     for (var table : tables) {
       places.addAll(
           node.rows(

@@ -65,7 +65,8 @@ public final class ProducerSchema {
               "postgres/022-read-flow.sql",
               "postgres/023-oldest-release.sql",
               "postgres/024-no-holds.sql",
-              "postgres/025-rewritten-tables.sql"),
+              "postgres/025-rewritten-tables.sql",
+              "postgres/026-no-sampled-payloads.sql"),
           List.of(
               "flow_insert",
               "outbox_insert",
