@@ -30,7 +30,7 @@ class MonitoringIT extends Applications {
 
   @Test
   void failingFlowsOfAllSourcesAreShownAndResolvedWhileHealthStaysUp() throws Exception {
-    var depot = start(Database.create(), "--inorder.name=depot");
+    var depot = start(Database.create(), PORTS, "--inorder.name=depot");
     var context =
         startWeb(
             Scale.class,
@@ -96,7 +96,11 @@ class MonitoringIT extends Applications {
   void missedEventsAndEveryCauseOfAStallAreListed() {
     var context =
         startWeb(
-            Scale.class, database, EXPOSE, "--management.endpoint.inorder.access=unrestricted");
+            Scale.class,
+            database,
+            PORTS,
+            EXPOSE,
+            "--management.endpoint.inorder.access=unrestricted");
     var endpoint = url(context, "server") + "/actuator/inorder";
     var consumer = context.getBean(EmbeddedNode.class).consumerUrl();
     Consumer<String> auditOnly =
@@ -142,6 +146,7 @@ class MonitoringIT extends Applications {
         startWeb(
             Scale.class,
             database,
+            PORTS,
             EXPOSE,
             "--management.prometheus.metrics.export.enabled=true",
             "--management.endpoints.access.default=unrestricted");

@@ -131,6 +131,7 @@ class SpringKafkaIT extends Applications {
     return start(
         new SpringApplicationBuilder(Parcels.class, example).properties(properties),
         database,
+        PORTS,
         "--spring.application.name=shop",
         "--spring.kafka.bootstrap-servers=" + BROKER.address());
   }
