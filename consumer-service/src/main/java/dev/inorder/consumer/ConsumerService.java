@@ -64,6 +64,7 @@ public final class ConsumerService implements AutoCloseable {
   private final HttpServer server;
   private final Subscriptions subscriptions;
   private final Optional<ReplicaHeartbeat> heartbeat;
+  private final SourceRequirement requirement;
 
   /**
    * What the process that hosts a service decides.
@@ -81,7 +82,9 @@ public final class ConsumerService implements AutoCloseable {
       SubscriptionRunners runners,
       UpstreamWiring upstreams,
       HttpServer server,
-      Optional<ReplicaHeartbeat> heartbeat) {
+      Optional<ReplicaHeartbeat> heartbeat,
+      SourceRequirement requirement) {
+    this.requirement = requirement;
     this.upstreams = upstreams;
     this.runners = runners;
     this.pipelines = pipelines;
@@ -136,6 +139,9 @@ public final class ConsumerService implements AutoCloseable {
     try {
       pipelines.openAll(settings.sources(), settings.upstreams().all());
       pipelines.permitOnly(settings.sources(), clock);
+      var requirement = new SourceRequirement(settings, pipelines, store);
+      requirement.record(hosting);
+      requirement.fault().ifPresent(kit.log()::error);
       FlowFiles.register(settings.flowTypes(), pipelines, kit.log()::warn);
       var subscriptions =
           new Subscriptions(
@@ -158,11 +164,12 @@ public final class ConsumerService implements AutoCloseable {
       var server =
           HttpServer.start(
               settings.entrance(),
-              () -> routes(pipelines, upstreams, shared),
+              () -> routes(requirement, upstreams, shared),
               kit::on,
               hosting.listening());
       upstreams.start(server.port(), own);
-      return new ConsumerService(subscriptions, pipelines, runners, upstreams, server, heartbeat);
+      return new ConsumerService(
+          subscriptions, pipelines, runners, upstreams, server, heartbeat, requirement);
     } catch (RuntimeException e) {
       runners.close();
       topics.close();
@@ -173,9 +180,8 @@ public final class ConsumerService implements AutoCloseable {
   }
 
   private static List<Route> routes(
-      SourceRegistry<SourcePipeline> pipelines,
-      UpstreamWiring upstreams,
-      SourcePipeline.Shared shared) {
+      SourceRequirement requirement, UpstreamWiring upstreams, SourcePipeline.Shared shared) {
+    var pipelines = requirement.pipelines();
     var subscriptions = shared.subscriptions().join();
     var routing = new SourceRouting<>(pipelines);
     return Route.join(
@@ -190,10 +196,11 @@ public final class ConsumerService implements AutoCloseable {
             new ApiRoutes(ConsumerService.class, Event.class, FlowTypeRoutes.class).routes(),
             new OperationsRoutes(
                     shared.kit().registry(),
-                    pipelines::fault,
+                    () -> pipelines.fault().or(requirement::fault),
                     () -> healthDetails(pipelines, upstreams))
                 .routes())
         .stream()
+        .map(requirement::protect)
         .map(new SignedRoutes(shared.settings().secrets(), shared.clock())::protect)
         .toList();
   }
@@ -282,7 +289,7 @@ public final class ConsumerService implements AutoCloseable {
 
   /** Why it is not ready, if it is not. */
   public Optional<String> fault() {
-    return pipelines.fault();
+    return pipelines.fault().or(requirement::fault);
   }
 
   /** Why fetching fails, for each upstream where it does. */

@@ -72,7 +72,8 @@ public final class ConsumerSchema {
               "postgres/026-previous-release.sql",
               "postgres/027-confirmed-take.sql",
               "postgres/028-backfills.sql",
-              "postgres/029-no-sampled-payloads.sql"),
+              "postgres/029-no-sampled-payloads.sql",
+              "postgres/030-node-without-source.sql"),
           List.of(
               "position_raise",
               "position_refresh",
@@ -84,6 +85,7 @@ public final class ConsumerSchema {
               "subscription_retry_at",
               "subscription_rollback_error",
               "subscription_damage",
+              "subscription_needs_source",
               "subscription_schemas",
               "subscription_other_schemas",
               "subscription_planned_schemas",
