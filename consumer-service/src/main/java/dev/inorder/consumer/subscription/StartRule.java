@@ -32,19 +32,28 @@ record StartRule(SubscriptionStore store, Sources sources) {
    * @throws InvalidSubscription if the definition names no start, and needs one
    */
   Backfills decide(Definition wanted, List<String> added, Optional<Subscription> old) {
-    if (added.isEmpty()
-        || wanted.from() == Definition.From.NOW
-        || (old.isEmpty() && wanted.predecessor().isPresent())) {
+    if (added.isEmpty() || (old.isEmpty() && wanted.predecessor().isPresent())) {
       return Backfills.NONE;
     }
     if (wanted.from() == Definition.From.BEGINNING) {
       return Backfills.of(added, Map.of());
     }
+    if (wanted.from() == Definition.From.NOW) {
+      if (old.isEmpty() && wanted.webhook().filter(Definition.Webhook::isTemporary).isEmpty()) {
+        requireUsableSources(wanted);
+      }
+      return Backfills.NONE;
+    }
     var found =
         sources.each(
             sources.discoverQueues(), queue -> Map.entry(queue, queue.storedEvents(added, old)));
+    requireUsableSources(wanted);
     var events = found.stream().map(Map.Entry::getValue).toList();
-    var doubt = doubt(events).or(() -> old.isEmpty() ? handler(wanted, found) : Optional.empty());
+    var doubt =
+        oldest(events)
+            .filter(store.now().minus(RECENT)::isAfter)
+            .map(_ -> "the first was applied over an hour ago")
+            .or(() -> old.isEmpty() ? handler(wanted, found) : Optional.empty());
     if (doubt.isPresent()) {
       throw old.isEmpty()
           ? refusal(wanted, "its kinds match %s, and %s".formatted(count(events), doubt.get()))
@@ -54,14 +63,15 @@ record StartRule(SubscriptionStore store, Sources sources) {
         added, events.stream().collect(toMap(StoredEvents::identity, StoredEvents::after)));
   }
 
-  private Optional<String> doubt(List<StoredEvents> events) {
-    return sources.unusable().keySet().stream()
-        .findFirst()
-        .map("the unusable source %s may have more"::formatted)
-        .or(() ->
-            oldest(events)
-                .filter(store.now().minus(RECENT)::isAfter)
-                .map(_ -> "the first was applied over an hour ago"));
+  /** Neither the end nor the stored events of an unusable source are known. */
+  private void requireUsableSources(Definition wanted) {
+    if (!sources.unusable().isEmpty()) {
+      throw new InvalidSubscription(
+          wanted.name(),
+          "/from",
+          "can only be beginning while a source is unusable: "
+              + String.join(", ", sources.unusable().keySet()));
+    }
   }
 
   /** Names who may have handled the events. */

@@ -231,7 +231,7 @@ public record Subscriptions(
     }
   }
 
-  /** An unusable source starts at its first event, so that none is skipped. */
+  /** A source that is left out starts at its first event. */
   private Map<String, Long> starts(Definition definition) {
     return definition.from() == Definition.From.BEGINNING
             || definition.from() instanceof Definition.Unstated

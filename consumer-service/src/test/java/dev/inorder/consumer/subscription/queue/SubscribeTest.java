@@ -260,6 +260,12 @@ class SubscribeTest extends TakeFixture {
     settings.put("CONSUMER_SUBSCRIPTIONS", file.toString());
     restart();
     assertThat(declare("'post', '{log.other}'")).isEqualTo("kept");
+
+    settings.remove("CONSUMER_SUBSCRIPTIONS");
+    restart();
+    awaitStatus("post", "/state", "paused");
+    assertThat(declare("'post', '{log.other}'")).isEqualTo("updated");
+    assertThat(status("post").path("state").asText()).isEqualTo("active");
   }
 
   @Test

@@ -79,6 +79,11 @@ class TakeSourcesTest extends TakeFixture {
     consumer.post("/subscriptions/stock/pause", BY);
 
     assertOnlySecondSourceIsUnusable();
+    for (var definition : List.of("{}", "{\"from\":\"now\"}")) {
+      eventually(() ->
+          assertThat(consumer.send("PUT", "/subscriptions/new", definition).body())
+              .contains("is unusable"));
+    }
     consumer.tables().change(rename.formatted("hidden", table));
 
     consumer.post("/subscriptions/stock/resume", BY);

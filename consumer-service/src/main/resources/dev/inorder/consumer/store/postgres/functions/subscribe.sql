@@ -16,6 +16,13 @@ DECLARE
   positions pg_catalog.jsonb;
   fault pg_catalog.text;
 BEGIN
+  -- A subscription that has moved from a file into the application's code continues.
+  UPDATE subscription AS s SET declared = 2, paused_at = NULL, paused_reason = NULL
+  WHERE s.name = wanted AND s.declared = 1 AND s.paused_reason LIKE 'it was removed from its file%'
+    AND s.definition::json -> 'webhook' IS NULL AND s.definition::json -> 'kafka' IS NULL;
+  IF FOUND THEN
+    PERFORM subscription_audit('update', wanted);
+  END IF;
   IF caller = 'running' THEN
     -- A renewal neither waits for another caller nor brings a deleted subscription back.
     PERFORM FROM subscription AS s WHERE s.name = wanted AND s.declared = 2 FOR UPDATE SKIP LOCKED;
@@ -43,11 +50,11 @@ BEGIN
     PERFORM subscription_check(wanted, named, origin);
     IF cardinality(missing) > 0 THEN
       PERFORM subscription_check(wanted, stored || missing, origin);
-      positions := subscription_start(wanted, own.id, missing, stored, origin);
+      positions := CASE WHEN origin IS DISTINCT FROM 'now' THEN subscription_start(wanted, own.id, missing, stored, origin) END;
       UPDATE subscription AS s SET definition = jsonb_set(own.definition::jsonb, '{kinds}', to_jsonb(stored || missing)), backfills = (
         SELECT jsonb_object_agg(key, value) FROM (
           SELECT * FROM jsonb_each(own.backfills::jsonb) WHERE subscription_covers(stored, key)
-          UNION ALL SELECT unnest(missing), positions WHERE origin IS DISTINCT FROM 'now') AS entry)
+          UNION ALL SELECT unnest(missing), positions WHERE positions IS NOT NULL) AS entry)
       WHERE s.name = wanted;
       PERFORM subscription_audit('change_kinds', wanted);
       result := replace(result, 'unchanged', 'updated');

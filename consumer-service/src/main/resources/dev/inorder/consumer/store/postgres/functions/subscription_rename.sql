@@ -16,6 +16,7 @@ BEGIN
     RAISE 'subscription % cannot take over %, because %', quote_literal(wanted), quote_literal(former),
       split_part(old.paused_reason, ';', 1) USING ERRCODE = 'invalid_parameter_value';
   END IF;
+  UPDATE subscription SET paused_at = NULL, paused_reason = NULL WHERE name = former AND paused_reason LIKE 'it was removed from its file%';
   UPDATE subscription SET name = wanted, declared = 2,
     definition = definition::jsonb || jsonb_build_object('from', jsonb_build_object('subscription', former))
   WHERE name = former;

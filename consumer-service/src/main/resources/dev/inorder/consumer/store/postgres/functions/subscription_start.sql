@@ -25,6 +25,8 @@ BEGIN
           AND (kind LIKE '%%@%%' OR NOT kind ^@ ANY (ARRAY(SELECT left(kind, -1) FROM had WHERE kind LIKE '%%*')))
           ORDER BY position LIMIT $5) AS matching$sql$, place)
       INTO source USING added, prefixes, had, own, CASE start WHEN 'now' THEN 0 ELSE 1000000 END;
+      PERFORM snapshot_require(ARRAY(SELECT format('%I.%I', place, name)::regclass
+        FROM unnest('{effect,flow_start,subscription_kind}'::text[]) AS name));
       positions := positions || jsonb_build_object(source.id, source.after);
       events := events + source.events;
       oldest := least(oldest, source.oldest);
@@ -40,20 +42,21 @@ BEGIN
               SELECT max(seq) FROM %1$I.subscription_cursor WHERE subscription = other.id AND flow_id = effect.flow_id))
           ORDER BY 1 LIMIT 1$sql$, place)
         INTO handler USING added, prefixes, source.after, source.id, wanted;
+        PERFORM snapshot_require(ARRAY[format('%I.subscription_cursor', place)::regclass]);
       END IF;
     EXCEPTION WHEN syntax_error_or_access_rule_violation OR invalid_schema_name THEN
-      -- From now, it starts at its first event, so that none is skipped.
-      RAISE WARNING 'the source in schema % is unusable: %', place, SQLERRM;
-      doubt := format('the unusable source in schema %s may have more', place);
+      RAISE 'subscription % can only start from beginning while the source in schema % is unusable: %', quote_literal(wanted),
+        place, SQLERRM USING ERRCODE = 'invalid_parameter_value';
     END;
   END LOOP;
-  doubt := coalesce(doubt, CASE
+  doubt := CASE
     WHEN oldest < subscription_now() - 3600000 THEN 'the first was applied over an hour ago'
     WHEN handler IS NOT NULL THEN format('subscription %s has handled some of them', handler)
     WHEN own IS NULL AND to_timestamp(oldest / 1000.0) <= (
       SELECT (entry::json ->> 'at')::timestamptz FROM audit WHERE entry LIKE '%"act":"delete","subject":"subscription %'
       AND entry NOT LIKE '%"reason":"temporary"}' ORDER BY position DESC LIMIT 1
-    ) THEN 'a subscription that was deleted since may have handled them' END);
+    ) THEN 'a subscription that was deleted since may have handled them' END;
+  PERFORM snapshot_require('{subscription,audit}');
   IF start IS NULL AND doubt IS NOT NULL THEN
     RAISE 'subscription % needs a start, because % %, and %. Start from beginning to handle them, or from now to leave them out%',
       quote_literal(wanted), CASE WHEN own IS NULL THEN 'its kinds match' ELSE format('adding %s matches', array_to_string(added, ', ')) END,
