@@ -53,6 +53,8 @@ class MigrationRulesTest {
           "rows purged_queue.*",
               "Its rows become queues, which 0.5 examines too. See PostgresLostSubscriptionTest.",
           "rows subscription_feed.*", "These are the same rows.",
+          "trigger subscription.subscription_needs_source",
+              "It refuses only at a node that has never had a source. See NodeWithoutSourceTest.",
           "function -.subscribe",
               "Only its default changes, and 0.5 passes a start. See RollbackIT.",
           "trigger subscription_cursor.subscription_guard",
