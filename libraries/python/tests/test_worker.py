@@ -212,7 +212,7 @@ def generator(event):
 @pytest.mark.parametrize(
     ("handler", "message"),
     [
-        (invalid_payload, "validation error for Named"),
+        (invalid_payload, "the payload is invalid: /"),
         (generator, "instead of finishing its work"),
         (lambda event: sys.exit("a \0 test"), "SystemExit: a   test"),
         (lambda event, db: db.execute("SELECT 1; COMMIT"), "Only Inorder may commit"),

@@ -44,9 +44,9 @@ public @interface InorderHandler {
   String subscription();
 
   /**
-   * Kinds, prefixes such as {@code order.*}, or {@code *}. Of a subscription's methods, the most
-   * specific match gets the event. No wildcard matches an erasure: name {@code order.@erased}, here
-   * and in the subscription.
+   * Kinds, prefixes such as {@code order.*}, or {@code *}; each may be a <code>${property}</code>.
+   * Of a subscription's methods, the most specific match gets the event. No wildcard matches an
+   * erasure: name {@code order.@erased}, here and in the subscription.
    */
   String[] kinds() default "*";
 

@@ -48,7 +48,7 @@ final class Subscription implements Handler {
   void add(HandlerMethod method, InorderHandler annotation, UnaryOperator<String> resolve) {
     method.require(annotation.kinds().length > 0, "must name at least one kind");
     var selectors = selectors(method, annotation, resolve);
-    for (var kind : annotation.kinds()) {
+    for (var kind : Stream.of(annotation.kinds()).map(resolve).toList()) {
       method.require(
           kind.equals("*") || Kind.parse(kind.replaceFirst("\\.\\*$", ".any")).isPresent(),
           "has the invalid kind \"%s\"; use a kind like order.placed, a prefix like order.*, or *"

@@ -93,40 +93,30 @@ abstract class StarterContract {
     }
 
     @Transactional
-    @InorderHandler(
-        subscription = "${name}",
-        kinds = {"jdbc.placed", "jpa.placed"})
+    @InorderHandler(subscription = "${name}", kinds = "${name}.placed")
     void reserve(Placed placed, ReceivedEvent event) {
       items.add("stock " + event.flowId(), placed.total());
       received.add(placed);
     }
 
-    @InorderHandler(
-        subscription = "${name}",
-        kinds = {"jdbc.note.*", "jpa.note.*"})
+    @InorderHandler(subscription = "${name}", kinds = "${name}.note.*")
     void note(Map<String, Object> payload) {
       received.add(payload);
     }
 
-    @InorderHandler(
-        subscription = "${name}",
-        kinds = {"jdbc.note.raw", "jpa.note.raw"})
+    @InorderHandler(subscription = "${name}", kinds = "${name}.note.raw")
     void raw(String json) {
       received.add(json);
     }
 
-    @InorderHandler(
-        subscription = "${name}",
-        kinds = {"jdbc.careless", "jpa.careless"})
+    @InorderHandler(subscription = "${name}", kinds = "${name}.careless")
     void careless(ReceivedEvent event) {
       items.add("stock " + event.flowId(), BigDecimal.ONE);
       assertThatThrownBy(() -> outbox.append(event.flowId(), "order.placed", "{}"))
           .isInstanceOf(EventRefusedException.class);
     }
 
-    @InorderHandler(
-        subscription = "${name}",
-        kinds = {"jdbc.@erased", "jpa.@erased"})
+    @InorderHandler(subscription = "${name}", kinds = "${name}.@erased")
     void forget(ReceivedEvent event) {
       items.add("forgotten " + event.flowId(), BigDecimal.ONE);
     }
@@ -141,9 +131,7 @@ abstract class StarterContract {
       event.action().run();
     }
 
-    @InorderHandler(
-        subscription = "${name}",
-        kinds = {"jdbc.hang", "jpa.hang"})
+    @InorderHandler(subscription = "${name}", kinds = "${name}.hang")
     void hang() {
       release.join();
     }

@@ -197,7 +197,7 @@ public final class SubscriptionStore {
       return Result.CREATED;
     }
     if (!KindPatterns.coversAll(old.get().definition().kinds(), definition.kinds())) {
-      own.backfills.addTo(tx, old.get());
+      SqlBackfills.add(tx, old.get(), own.backfills);
     }
     if (same.isEmpty()) {
       takeOver(tx, wanted, old.get());

@@ -5,9 +5,9 @@ import dev.inorder.consumer.continuity.QueueRule;
 import dev.inorder.consumer.model.Effect;
 import dev.inorder.consumer.source.OriginStore;
 import dev.inorder.consumer.store.SourceTable;
-import dev.inorder.consumer.subscription.definition.Backfills;
 import dev.inorder.consumer.subscription.definition.Backlog;
 import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.definition.SqlBackfills;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.definition.SubscriptionStore;
 import dev.inorder.consumer.subscription.queue.SqlQueueFiller.Filled;
@@ -138,7 +138,11 @@ public final class QueueStore {
     }
     // They are stored with the kinds, so they are at least as new as the definition.
     var backfills =
-        sources.queues().getFirst().database.read(view -> Backfills.find(view, subscription.id()));
+        sources
+            .queues()
+            .getFirst()
+            .database
+            .read(view -> SqlBackfills.find(view, subscription.id()));
     write(tx -> {
       var feed = lock(tx, subscription);
       if (feed.kinds().equals(seen.map(ReadPosition::kinds).orElse(""))) {
@@ -149,12 +153,12 @@ public final class QueueStore {
 
   /** The stored events of some kinds, without those of the kinds that a subscription has had. */
   public StoredEvents storedEvents(List<String> kinds, Optional<Subscription> old) {
-    return database.read(view -> StoredEvents.find(view, identity, kinds, old));
+    return database.read(view -> SqlStoredEvents.find(view, identity, kinds, old));
   }
 
   /** Whether a subscription has handled any of the stored events of some kinds. */
   public boolean hasHandled(Subscription subscription, StoredEvents events, List<String> kinds) {
-    return database.read(view -> events.areHandledBy(view, subscription, kinds));
+    return database.read(view -> SqlStoredEvents.areHandled(view, events, subscription, kinds));
   }
 
   public AccountingStore accounting(Subscription subscription) {

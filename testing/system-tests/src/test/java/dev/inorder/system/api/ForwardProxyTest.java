@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Only the mock proxy ever sees the name {@code orders.test}. */
 class ForwardProxyTest {
-  private static final String URL = "http://orders.test:8081";
+  private static final String URL = "http://orders.internal:8081";
 
   @TempDir Path folder;
 
