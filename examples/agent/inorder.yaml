@@ -6,5 +6,4 @@ upstreams:
 subscriptions:
   executor:
     kinds: [booking.room_requested, booking.payment_requested, booking.receipt_requested, booking.release_requested]
-    from: beginning
     webhook: { url: "${EXECUTOR_URL}", secrets: ["${WEBHOOK_SECRET}"] }

@@ -9,4 +9,4 @@ tokens:
 upstreams:
   orders: { url: "http://orders-node:8081", token: "${ORDERS_TOKEN}", types: [order], from: beginning }
 subscriptions:
-  payments: { kinds: [order.*], from: beginning }
+  payments: { kinds: [order.*] }

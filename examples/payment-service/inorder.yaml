@@ -7,4 +7,3 @@ subscriptions:
   payments:
     # No wildcard would match the erasure.
     kinds: [order.placed, order.cancelled, customer.saved, customer.@erased]
-    from: beginning

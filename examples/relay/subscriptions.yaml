@@ -1,3 +1,2 @@
 stock:
   kinds: [order.*]
-  from: beginning

@@ -74,10 +74,10 @@ class SequenceJumpTest extends SubscriptionFixture {
     apply(event("A", 2, "log.b", "{}"), event("A", 3, "log.a", "{}"));
     awaitHandled("s");
 
-    var changed =
-        consumer.put("/subscriptions/s", "{\"kinds\":[\"log.*\"]," + receiver.webhook("") + "}");
+    subscribe("s", "\"kinds\":[\"log.*\"]," + receiver.webhook(""));
 
-    assertThat(changed.body().path("stored_events").asInt()).isEqualTo(2);
+    awaitHandled("s");
+    assertThat(receiver.steps()).containsExactly("A3", "A1", "A2");
   }
 
   private Database replica() {

@@ -1,8 +1,10 @@
 package dev.inorder.node;
 
 import dev.inorder.consumer.ConsumerSettings;
+import dev.inorder.consumer.subscription.KindSpelling;
 import dev.inorder.consumer.subscription.SubscriptionFile;
 import dev.inorder.consumer.subscription.definition.Definition;
+import dev.inorder.consumer.subscription.definition.InvalidSubscription;
 import dev.inorder.consumer.upstream.UpstreamFile;
 import dev.inorder.kit.http.Entrance;
 import dev.inorder.kit.http.EntranceSettings;
@@ -46,6 +48,7 @@ public record NodeSettings(ProducerSettings producer, ConsumerSettings consumer,
         settings.has(Definition.FILE_VARIABLE)
             ? SubscriptionFile.fromSetting(settings)
             : SubscriptionFile.read(file.get("subscriptions"), isOnServer(settings));
+    requireSpelling(subscriptions, producer);
     var upstreams =
         settings.has(UpstreamFile.VARIABLE)
             ? UpstreamFile.fromSetting(settings, producer.name())
@@ -73,6 +76,16 @@ public record NodeSettings(ProducerSettings producer, ConsumerSettings consumer,
       node.checkOwnEvents(settings.get(Definition.Kafka.VARIABLE, ""));
     }
     return node;
+  }
+
+  /** The consumer gets the node's own flow types only after its subscriptions. */
+  private static void requireSpelling(List<Definition> subscriptions, ProducerSettings producer) {
+    var own = producer.flowTypes().stream().flatMap(each -> each.type().stream()).toList();
+    try {
+      subscriptions.forEach(each -> KindSpelling.check(each, each.kinds(), own));
+    } catch (InvalidSubscription e) {
+      throw new SettingsInvalid(String.valueOf(e.getMessage()));
+    }
   }
 
   /** The test kit calls handlers itself. It empties the upstreams, which no property can do. */

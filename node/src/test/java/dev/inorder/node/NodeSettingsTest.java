@@ -144,6 +144,16 @@ class NodeSettingsTest {
   }
 
   @Test
+  void misspeltKindOfAnOwnFlowTypeIsRefused() throws IOException {
+    RunningNode.defineOrders(folder);
+    var file =
+        "name: a\nupstreams: {a: {from: now}}\nkafka: a:1\nsubscriptions: {s: {kinds: [order.place], kafka: {topic: t}}}";
+
+    assertThatThrownBy(() -> read(file, Map.of()))
+        .hasMessageContaining("Did you mean order.placed?");
+  }
+
+  @Test
   void publishingWithoutAnUpstreamIsRefused() {
     assertThatThrownBy(() -> read("name: a\nkafka: a:1", Map.of()))
         .hasMessageContaining("kafka would get nothing: the node has no source");

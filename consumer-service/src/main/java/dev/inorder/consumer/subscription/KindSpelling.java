@@ -13,11 +13,11 @@ import java.util.stream.Stream;
  * Refuses a kind that no flow type has, and that looks like a misspelling of one. The function
  * {@code subscription_resembles} has the same rule for handlers.
  */
-final class KindSpelling {
+public final class KindSpelling {
   private KindSpelling() {}
 
-  /** Checks the kinds that a definition adds. */
-  static void check(Definition definition, List<String> added, List<FlowType> types) {
+  /** Checks some of a definition's kinds. */
+  public static void check(Definition definition, List<String> added, List<FlowType> types) {
     var known = types.stream().flatMap(KindSpelling::kinds).sorted().toList();
     for (var kind : added.stream().filter(each -> !known.contains(each)).toList()) {
       for (var other : known) {

@@ -40,14 +40,14 @@ record StartRule(SubscriptionStore store, Sources sources) {
     }
     if (wanted.from() == Definition.From.NOW) {
       if (old.isEmpty() && wanted.webhook().filter(Definition.Webhook::isTemporary).isEmpty()) {
-        requireUsableSources(wanted);
+        requireUsableSources(wanted, "beginning");
       }
       return Backfills.NONE;
     }
     var found =
         sources.each(
             sources.discoverQueues(), queue -> Map.entry(queue, queue.storedEvents(added, old)));
-    requireUsableSources(wanted);
+    requireUsableSources(wanted, old.isEmpty() ? "beginning" : "now or beginning");
     var events = found.stream().map(Map.Entry::getValue).toList();
     var doubt =
         oldest(events)
@@ -57,19 +57,19 @@ record StartRule(SubscriptionStore store, Sources sources) {
     if (doubt.isPresent()) {
       throw old.isEmpty()
           ? refusal(wanted, "its kinds match %s, and %s".formatted(count(events), doubt.get()))
-          : refusalOfKinds(wanted, added, count(events) + ", and " + doubt.get());
+          : refusalOfKinds(wanted, old.get(), added, count(events) + ", and " + doubt.get());
     }
     return Backfills.of(
         added, events.stream().collect(toMap(StoredEvents::identity, StoredEvents::after)));
   }
 
   /** Neither the end nor the stored events of an unusable source are known. */
-  private void requireUsableSources(Definition wanted) {
+  private void requireUsableSources(Definition wanted, String starts) {
     if (!sources.unusable().isEmpty()) {
       throw new InvalidSubscription(
           wanted.name(),
           "/from",
-          "can only be beginning while a source is unusable: "
+          "must be %s while a source is unusable: ".formatted(starts)
               + String.join(", ", sources.unusable().keySet()));
     }
   }
@@ -109,11 +109,15 @@ record StartRule(SubscriptionStore store, Sources sources) {
   }
 
   private static InvalidSubscription refusalOfKinds(
-      Definition wanted, List<String> added, String why) {
+      Definition wanted, Subscription old, List<String> added, String why) {
+    var advice =
+        old.name().equals(wanted.name())
+            ? "Use beginning to handle them, or now to leave them out; the other kinds keep their progress"
+            : "Rename the subscription with its old kinds first, and then add these from beginning or now";
     return new InvalidSubscription(
         wanted.name(),
         "/from",
-        "must be beginning or now, because adding %s matches %s. Use beginning to handle them, or now to leave them out; the other kinds keep their progress"
-            .formatted(String.join(", ", added), why));
+        "does not say what to do with stored events: adding %s matches %s. %s"
+            .formatted(String.join(", ", added), why, advice));
   }
 }

@@ -74,7 +74,7 @@ class HandoverTest extends SubscriptionFixture {
     declare(renamed + old);
 
     assertThat(status("old").path("state").asText()).isEqualTo("paused");
-    assertThat(receiver.steps()).containsExactlyInAnyOrder("A1", "A2", "O2");
+    assertThat(receiver.steps()).containsExactlyInAnyOrder("A1", "A2", "O1", "O2");
     assertThat(
             consumer
                 .put("/subscriptions/new", "{" + receiver.webhook("") + "}")

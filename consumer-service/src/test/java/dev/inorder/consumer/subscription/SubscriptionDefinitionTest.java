@@ -36,7 +36,7 @@ class SubscriptionDefinitionTest extends SubscriptionFixture {
           {"kinds":["order"],HOOK}                                | /kinds/0
           {"webhook":{"url":URL,"whsec_hunter2":null}}            | /webhook/whsec_…
           {"from":"yesterday",HOOK}                               | /from
-          {"from":"beginning",HOOK}                               | /from
+          {"from":"now",HOOK}                                     | /from
           {}                                                      | /webhook
           {"webhook":URL}                                         | /webhook
           {"webhook":{"url":URL}}                                 | /webhook/secrets

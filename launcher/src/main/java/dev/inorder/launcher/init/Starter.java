@@ -49,7 +49,6 @@ record Starter(String name, int port, Engine engine, Optional<Language> language
       """
       subscriptions:
         demo_billing:  # It gets every event, unless you list some, as in kinds: [demo_order.placed]
-          from: beginning
           webhook:
             url: http://127.0.0.1:%1$s
             # Git ignores this file. Elsewhere, create it with: echo "whsec_$(openssl rand -base64 32)" > %2$s

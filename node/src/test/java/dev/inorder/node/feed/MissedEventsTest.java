@@ -76,7 +76,7 @@ class MissedEventsTest extends Network {
     eventually(
         () -> assertThat(mail.consumer("/projection/A").at("/base/seq").asInt()).isEqualTo(2));
 
-    subscribe(mail, "fresh", "'kinds':['order.*']");
+    subscribe(mail, "fresh", "'kinds':['order.*'],'from':'now'");
     subscribe(mail, "other", "'kinds':['refund.*'],'from':'beginning'");
     subscribe(mail, "late", "'kinds':['order.noted'],'from':'beginning'");
 
@@ -111,7 +111,7 @@ class MissedEventsTest extends Network {
       assertThat(mail.handled("orders", "Z")).contains("Z-2");
     });
     at(mail, "explain A").paste("void").ok();
-    subscribe(mail, "refunds", "'kinds':['refund.*']");
+    subscribe(mail, "refunds", "'kinds':['refund.*'],'from':'now'");
     awaitMissed(mail, "all erased E 1-1", "refunds kind_absent Z 1-1");
     assertThat(at(mail, "subscriptions show refunds").paste("subscriptions replay").ok())
         .contains("1 event");
@@ -158,6 +158,7 @@ class MissedEventsTest extends Network {
     var orders = deleting(Engine.POSTGRES);
     var mail = node(Engine.POSTGRES, "mail").start("");
     mail.stop();
+    mail.rows("UPDATE inbox.own_name SET lacks_source = 0 RETURNING name");
     mail.rows("SELECT inbox.subscribe('early', '{*}')");
     orders.append("order.noted", "E", 1);
     at(orders, "erase E --reason=r").ok();
@@ -166,7 +167,7 @@ class MissedEventsTest extends Network {
 
     mail.start(upstreams(orders.asUpstream(BEGINNING)));
 
-    awaitMissed(mail, "all erased E 1-1", "early erased E 1-1");
+    awaitMissed(mail, "early erased E 1-1");
   }
 
   @ParameterizedTest
@@ -208,7 +209,7 @@ class MissedEventsTest extends Network {
     orders.append("refund.made", "A", 1);
     awaitPassed(mail, 1);
     var restore = backUpInPlace(mail);
-    subscribe(mail, "s", "'kinds':['order.*','refund.*']");
+    subscribe(mail, "s", "'kinds':['order.*','refund.*'],'from':'now'");
     eventually(() -> assertThat(mail.inSource("orders", "SELECT at FROM kind_change")).hasSize(3));
     var change = mail.inSource("orders", "SELECT max(at) FROM kind_change").getFirst();
     eventually(() ->
@@ -217,7 +218,7 @@ class MissedEventsTest extends Network {
     restore.call();
     orders.append("refund.made", "B", 1);
     awaitPassed(mail, 2);
-    subscribe(mail, "s", "'kinds':['order.*','refund.*']");
+    subscribe(mail, "s", "'kinds':['order.*','refund.*'],'from':'now'");
 
     awaitMissed(mail, "s kind_absent B 1-1");
     eventually(() ->

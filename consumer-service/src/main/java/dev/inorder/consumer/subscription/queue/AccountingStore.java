@@ -88,7 +88,12 @@ public final class AccountingStore {
             if (mayBeOfAKind) {
               SubscriptionFeedTable.setAcknowledgedTo(tx, id, upTo);
             }
-            return MissTable.acknowledgeSome(tx, id, upTo.toEpochMilli());
+            // What a backfill is about to queue is no miss.
+            long limit =
+                ReplayTable.backfillStart(tx, id)
+                    .map(at -> at.toEpochMilli() - 1)
+                    .orElse(Long.MAX_VALUE);
+            return MissTable.acknowledgeSome(tx, id, Math.min(upTo.toEpochMilli(), limit));
           });
     }
   }

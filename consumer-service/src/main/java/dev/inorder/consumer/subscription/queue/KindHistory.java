@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The kinds that a subscription has had in one source, by effect position. It keeps a removed kind
@@ -52,12 +53,20 @@ record KindHistory(List<Span> accounted, List<Span> absences) {
         .toList();
   }
 
-  /** The other kinds that it had before an absence ended. */
-  List<String> before(Span absence) {
-    return accounted.stream()
-        .filter(span -> span.after < absence.last && !span.kind.equals(absence.kind))
-        .map(Span::kind)
-        .toList();
+  /**
+   * The kinds whose events at a position need no record for an absence.
+   *
+   * @param backfilled the new kinds. They get no history for the narrower kinds that they replace,
+   *     and so excuse nothing for those.
+   */
+  List<String> excusedAt(long position, Span absence, List<String> backfilled) {
+    if (!backfilled.contains(absence.kind)) {
+      return at(position).stream().filter(kind -> !backfilled.contains(kind)).toList();
+    }
+    var replaced =
+        ever().stream()
+            .filter(kind -> !backfilled.contains(kind) && !KindPatterns.covers(kind, absence.kind));
+    return Stream.concat(replaced, at(position).stream()).toList();
   }
 
   /** Whether a removed kind still counts for events after a position. */

@@ -91,7 +91,7 @@ final class MissTable {
    */
   static void add(Transaction tx, Subscription subscription, List<Miss> misses, Instant now) {
     long id = subscription.id();
-    boolean isBackfill = !misses.isEmpty() && ReplayTable.isBackfilling(tx, id);
+    boolean isBackfill = !misses.isEmpty() && ReplayTable.backfillStart(tx, id).isPresent();
     if (isBackfill || (!misses.isEmpty() && !subscription.isTemporary())) {
       if (!isBackfill && !tx.exists(ANY, id)) {
         LOG.warn(

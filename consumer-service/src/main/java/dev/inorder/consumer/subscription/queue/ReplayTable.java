@@ -70,8 +70,11 @@ final class ReplayTable {
         row.flag(13));
   }
 
-  static boolean isBackfilling(Snapshot view, long id) {
-    return find(view, id).filter(job -> job.replay.only() == Replay.Only.BACKFILLED).isPresent();
+  /** When the backfill that is queueing began, if there is one. */
+  static Optional<Instant> backfillStart(Snapshot view, long id) {
+    return find(view, id)
+        .filter(job -> job.replay.only() == Replay.Only.BACKFILLED)
+        .flatMap(Job::startedAt);
   }
 
   /** Returns false if the subscription already has a replay. */

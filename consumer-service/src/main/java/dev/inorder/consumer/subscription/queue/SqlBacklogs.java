@@ -150,7 +150,7 @@ record SqlBacklogs(Snapshot view, Subscription subscription, long start) {
     // The lag is not 0 until all misses of a returning kind are recorded.
     long unrecorded = flow.isEmpty() ? history.absences().size() : 0;
     long missed = MissTable.count(view, id, flow);
-    long toBackfill = hasWork && ReplayTable.isBackfilling(view, id) ? missed : 0;
+    long toBackfill = hasWork && ReplayTable.backfillStart(view, id).isPresent() ? missed : 0;
     var accounted =
         new Backlog(
             Math.max(toReplay, toBackfill) + unrecorded,

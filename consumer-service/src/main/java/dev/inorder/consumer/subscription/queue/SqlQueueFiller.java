@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
-import java.util.stream.Stream;
 
 /**
  * Does the next page of work for one subscription's queue. It first records the misses of a kind
@@ -165,17 +164,15 @@ record SqlQueueFiller(
     tx.lock("deletion");
     var absence = history.absences().getFirst();
     var page = SqlEffectPage.read(tx, absence.after(), absence.last(), 0);
-    boolean isBackfill = backfilled.contains(absence.kind());
-    // A wider kind takes no history for the kinds that it replaces, and wants no erased flow.
-    List<String> older = isBackfill ? history.before(absence) : List.of();
     account(
         page,
         each ->
             SubscriptionGate.reconsider(
                 each,
                 absence.kind(),
-                Stream.concat(older.stream(), history.at(each.position()).stream()).toList(),
-                isBackfill ? now : createdAt(each)));
+                history.excusedAt(each.position(), absence, backfilled),
+                // A new kind never wanted a flow that is erased already.
+                backfilled.contains(absence.kind()) ? now : createdAt(each)));
     KindHistoryTable.put(tx, subscription.id(), history.recordedTo(page.last()));
   }
 

@@ -40,14 +40,22 @@ record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
       CANDIDATES.formatted(
           "SELECT * FROM effect WHERE flow_id >= ?5 AND (flow_id, seq) <= (?6, ?7) ORDER BY flow_id DESC, seq DESC");
 
+  private static final String OF_MISSES =
+      """
+      SELECT effect.* FROM subscription_miss AS miss CROSS JOIN effect
+      WHERE subscription = ?1 AND %s AND miss.flow_id >= ?5 AND (miss.flow_id, last_seq) <= (?6, ?7)
+        AND position = (SELECT position FROM effect WHERE flow_id = miss.flow_id AND seq = miss.last_seq)
+      ORDER BY miss.flow_id DESC, last_seq DESC\
+      """;
+
   private static final String MISSED =
+      CANDIDATES.formatted(OF_MISSES.formatted("cause IN ('kind_absent', 'stray_response')"));
+
+  /** An older miss may have been handled, so only an operator replays it. */
+  private static final String BACKFILLED =
       CANDIDATES.formatted(
-          """
-          SELECT effect.* FROM subscription_miss AS miss CROSS JOIN effect
-          WHERE subscription = ?1 AND cause IN ('kind_absent', 'stray_response') AND miss.flow_id >= ?5 AND (miss.flow_id, last_seq) <= (?6, ?7)
-            AND position = (SELECT position FROM effect WHERE flow_id = miss.flow_id AND seq = miss.last_seq)
-          ORDER BY miss.flow_id DESC, last_seq DESC\
-          """);
+          OF_MISSES.formatted(
+              "cause = 'kind_absent' AND miss.at >= (SELECT started_at FROM subscription_replay WHERE subscription = ?1)"));
 
   private static final String SKIPPED =
       CANDIDATES.formatted(
@@ -196,7 +204,8 @@ record SqlReplayEvents(Snapshot view, Subscription subscription, long read) {
     return view.list(
         switch (job.replay().only()) {
           case ANY, UNHANDLED -> ALL;
-          case MISSED, BACKFILLED -> MISSED;
+          case MISSED -> MISSED;
+          case BACKFILLED -> BACKFILLED;
           case SKIPPED -> SKIPPED;
         },
         row ->

@@ -113,6 +113,31 @@ class StartRuleTest extends KindFixture {
   }
 
   @Test
+  void widerKindGetsNoHistoryOfANarrowerOneAndLosesNoEventOfAReturningOne() {
+    apply(logged("A", 1));
+    put("s", "now", "log.noted", "log.b");
+    put("s", "", "log.noted");
+    apply(event("A", 2, "log.b", "{}"), event("A", 3, "log.c", "{}"));
+    awaitHandled("s");
+
+    put("s", "beginning", "log.*");
+
+    awaitHandled("s");
+    assertThat(receiver.steps()).containsExactly("A2", "A3");
+  }
+
+  @Test
+  void renameThatAddsAKindWithOldEventsIsToldToRenameFirst() {
+    put("s", "", "log.noted");
+    apply(event("A", 1, "log.b", "{}"));
+    consumer.tables().change("UPDATE effect SET at = 1");
+    var renamed = "{\"from\":{\"subscription\":\"s\"},%s}".formatted(receiver.webhook(""));
+
+    assertThat(consumer.send("PUT", "/subscriptions/t", renamed).body())
+        .contains("old kinds first");
+  }
+
+  @Test
   void kindThatARestoreRemovedGetsItsEventsWithoutAMiss() {
     put("s", "", "log.noted");
     apply(logged("A", 1));

@@ -122,6 +122,7 @@ class SubscribeTest extends TakeFixture {
         () -> assertThat(consumer.tables().rows("SELECT 1 FROM subscription_miss")).hasSize(1));
     assertThat(status("mail").path("missed").asInt(-1)).isZero();
 
+    act("mail/acknowledge", "");
     declare("'mail', '{log.c}'");
     restart();
     busy.commit();
@@ -192,6 +193,26 @@ class SubscribeTest extends TakeFixture {
                 .send("PUT", "/subscriptions/put", "{\"kinds\":[\"%s\"]}".formatted(kind))
                 .body())
         .contains(meant == null ? "created" : "Did you mean " + meant);
+  }
+
+  @Test
+  void flowTypeWithEmptyMembersOrANulStopsNoWorker() throws SQLException {
+    var definition =
+        """
+        type: odd
+        initial: new
+        states:
+          new: { on: { made: end } }
+          end: { final: true, on: }
+        events:
+          made: { 1: { type: object, description: "\\0" } }
+        """;
+    assertThat(consumer.put("/flow-types/odd", definition).status()).isIn(200, 201);
+    assertThat(consumer.put("/flow-types/bare", "type: bare\nevents:").status()).isIn(200, 201);
+
+    assertThat(declare("'mail', '{odd.mdae}'")).isEqualTo("created");
+    assertThat(query(app, "SELECT $.check_kinds('mail', '{odd.mdae}')").getFirst())
+        .contains("odd.made?");
   }
 
   @Test

@@ -26,6 +26,8 @@ class TakeAccessTest extends TakeFixture {
   @Test
   void everyNumericTypeIsAcceptedAndNullIsTheDefault() throws SQLException {
     queue("", logged("A", 1), logged("A", 2));
+    // The consumer would count the rollbacks as failures.
+    consumer.stop();
     var worker = worker();
     for (var type : List.of("smallint", "integer", "bigint", "numeric", "real", "float8")) {
       for (var function : List.of("peek", "take", "take_with_context")) {

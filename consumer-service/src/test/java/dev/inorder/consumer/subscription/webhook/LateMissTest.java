@@ -62,7 +62,10 @@ class LateMissTest extends SubscriptionFixture {
         new RawReceiver(
             ServerSocketFactory.getDefault(),
             (number, socket) -> RawReceiver.write(socket, RawReceiver.OK))) {
-      subscribe("s", receiver.webhook("").replace(":" + receiver.port(), ":" + raw.port()));
+      subscribe(
+          "s",
+          "\"from\":\"now\","
+              + receiver.webhook("").replace(":" + receiver.port(), ":" + raw.port()));
       act("s/replay", ",'force':true");
       awaitHandled("s");
       RawReceiver.write(raw.connections.getFirst(), RawReceiver.ERROR);

@@ -89,7 +89,7 @@ class WebhookTest extends SubscriptionFixture {
   @Test
   void fromNowLeavesOutEarlierEvents() {
     apply(logged("A", 1));
-    subscribe("mail", receiver.webhook(""));
+    subscribe("mail", "\"from\":\"now\"," + receiver.webhook(""));
     apply(logged("A", 2));
     awaitHandled("mail");
     assertThat(summaries()).containsExactly("A2 open 0");
@@ -303,7 +303,7 @@ class WebhookTest extends SubscriptionFixture {
   @Test
   void oneSubscriptionGetsTheEventsOfAllSources() {
     applyTo("?source=" + SOURCE, logged("A", 1));
-    subscribe("mail", receiver.webhook(""));
+    subscribe("mail", "\"from\":\"now\"," + receiver.webhook(""));
     consumer.put("/sources/" + OTHER_SOURCE, "{}");
     applyTo("?source=" + SOURCE, logged("A", 2));
     applyTo("?source=" + OTHER_SOURCE, logged("A", 1));

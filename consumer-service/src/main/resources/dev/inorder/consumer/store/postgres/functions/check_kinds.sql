@@ -18,10 +18,12 @@ BEGIN
   stored := ARRAY(SELECT json_array_elements_text(own.definition::json -> 'kinds'));
   FOR place IN SELECT * FROM subscription_schemas() LOOP
     BEGIN
+      -- A schema in the definition may have an escaped NUL, which jsonb refuses.
       EXECUTE format($sql$SELECT $1 || ARRAY(
-        SELECT DISTINCT type || '.' || name FROM %I.flow_type, LATERAL (
-          SELECT json_object_keys(value -> 'on') FROM pg_catalog.json_each(definition::json -> 'states')
-          UNION SELECT json_object_keys(definition::json -> 'events') UNION VALUES ('*'), ('@erased')) AS event (name))$sql$, place)
+        SELECT DISTINCT type || '.' || name FROM %I.flow_type,
+          LATERAL (SELECT replace(replace(definition, E'\\\\', E'\\u005c'), E'\\u0000', '')::jsonb OFFSET 0) AS given (whole), LATERAL (
+          SELECT jsonb_object_keys(nullif(value -> 'on', 'null')) FROM jsonb_each(nullif(whole -> 'states', 'null'))
+          UNION SELECT jsonb_object_keys(nullif(whole -> 'events', 'null')) UNION VALUES ('*'), ('@erased')) AS event (name))$sql$, place)
       INTO known USING known;
     EXCEPTION WHEN syntax_error_or_access_rule_violation OR invalid_schema_name THEN
       -- The consumer reports such a source.

@@ -45,8 +45,8 @@ BEGIN
         PERFORM snapshot_require(ARRAY[format('%I.subscription_cursor', place)::regclass]);
       END IF;
     EXCEPTION WHEN syntax_error_or_access_rule_violation OR invalid_schema_name THEN
-      RAISE 'subscription % can only start from beginning while the source in schema % is unusable: %', quote_literal(wanted),
-        place, SQLERRM USING ERRCODE = 'invalid_parameter_value';
+      RAISE 'subscription % can only % while the source in schema % is unusable: %', quote_literal(wanted),
+        CASE WHEN own IS NULL THEN 'start from beginning' ELSE 'gain kinds from now or from beginning' END, place, SQLERRM USING ERRCODE = 'invalid_parameter_value';
     END;
   END LOOP;
   doubt := CASE
@@ -62,7 +62,7 @@ BEGIN
       quote_literal(wanted), CASE WHEN own IS NULL THEN 'its kinds match' ELSE format('adding %s matches', array_to_string(added, ', ')) END,
       concat(CASE WHEN events >= 1000000 THEN 'at least ' END, events, ' stored event', CASE WHEN events <> 1 THEN 's' END), doubt,
       CASE WHEN own IS NULL THEN '. If it had another name before, state that with formerly, or in SQL with the start formerly:NAME'
-        ELSE '; its other kinds keep their progress' END
+        ELSE '; its other kinds keep their progress. Keep formerly, if you state it' END
     USING ERRCODE = 'invalid_parameter_value';
   END IF;
   RETURN positions;
