@@ -77,7 +77,9 @@ class HandoverTest extends SubscriptionFixture {
     assertThat(receiver.steps()).containsExactlyInAnyOrder("A1", "A2", "O1", "O2");
     assertThat(
             consumer
-                .put("/subscriptions/new", "{" + receiver.webhook("") + "}")
+                .put(
+                    "/subscriptions/new",
+                    "{\"from\":\"now\",\"kinds\":[\"order.*\"]," + receiver.webhook("") + "}")
                 .items("errors", "pointer"))
         .containsExactly("/from");
     subscribe("new", "\"from\":\"beginning\"," + receiver.webhook(""));

@@ -81,7 +81,7 @@ class FastPathTest extends Network {
   @EnabledIf(POSTGRES)
   void kindsThatAnotherReplicaChangesApplyToTheNextEvent() throws Exception {
     var orders = orders(Engine.POSTGRES);
-    var idle = node(Engine.POSTGRES, "mail").start("");
+    var idle = node(Engine.POSTGRES, "mail").start(upstreams("mail: { from: beginning }"));
     var mail = node("mail", idle.database()).start(upstreams(orders.asUpstream(BEGINNING)));
     subscribe(idle, "'order.placed'");
     awaitFastPath(orders, mail);

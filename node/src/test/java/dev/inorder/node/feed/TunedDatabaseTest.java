@@ -83,7 +83,7 @@ class TunedDatabaseTest extends TunedNetwork {
   @Test
   @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
   void serializableAppendAndOperatorsActionsFollowARestartOfTheirSequences() throws Exception {
-    var orders = orders(Engine.POSTGRES);
+    var orders = orders(Engine.POSTGRES).start(upstreams("orders: { from: beginning }"));
     try (var session = connect(orders)) {
       session.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
       for (var action : List.of("pause", "resume")) {

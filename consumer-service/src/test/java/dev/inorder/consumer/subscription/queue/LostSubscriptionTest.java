@@ -60,7 +60,7 @@ class LostSubscriptionTest extends KindFixture {
     var second = addSecondSource();
     var tables = consumer.tables().beside(OTHER_SOURCE);
     apply(logged("B", 1));
-    subscribe("other", receiver.webhook(""));
+    subscribe("other", "\"from\":\"now\"," + receiver.webhook(""));
     applyTo(second, logged("A", 1));
     awaitHandled("other");
     subscribe("s", "\"from\":{\"subscription\":\"other\"}," + receiver.webhook(""));
@@ -76,7 +76,7 @@ class LostSubscriptionTest extends KindFixture {
     ageLosses();
     await().untilAsserted(() -> assertThat(metrics()).contains("inorder_inbox_rollbacks 0.0"));
 
-    subscribe("fresh", receiver.webhook(""));
+    subscribe("fresh", "\"from\":\"now\"," + receiver.webhook(""));
     kinds("log.noted");
     awaitStatus("s", "/missed", 2);
     kinds("log.*");
@@ -193,7 +193,9 @@ class LostSubscriptionTest extends KindFixture {
     kinds("log.*");
     act("s/pause", "");
     applyTo(second, logged("A", 1));
-    subscribe("other", (wasInBackup ? "\"from\":\"beginning\"," : "") + receiver.webhook(""));
+    subscribe(
+        "other",
+        "\"from\":\"%s\",".formatted(wasInBackup ? "beginning" : "now") + receiver.webhook(""));
     awaitHandled("other");
     consumer.close();
     // The other subscription becomes one without a creation time, under the lost name.

@@ -63,7 +63,7 @@ class ReplayTest extends KindFixture {
               .toArray(String[]::new));
     }
     receiver.respondWith(request -> request.seq() < 3 ? 204 : 422);
-    subscribe("s", receiver.webhook(""));
+    subscribe("s", "\"from\":\"now\"," + receiver.webhook(""));
     failQueueingOfSeq(1);
 
     act("s/replay", ",'force':true");
