@@ -55,8 +55,9 @@ class AbsentRowsTest extends TunedNetwork {
 
   private static void awaitWaiting(TestNode node, String statement) {
     var waiting =
-        "SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock' AND query ~ '%s'";
-    eventually(() -> assertThat(node.rows(waiting.formatted(statement))).isNotEmpty());
+        "SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock' AND query ~ '%s'"
+            .formatted(statement);
+    eventually(() -> assertThat(node.rows(waiting)).isNotEmpty());
   }
 
   /** Each flow has one event, so that no later one reveals a loss. */

@@ -20,10 +20,6 @@ record RewriteCheck(String sql) {
 
   private static final String FAILED = "harmless: Inorder retries after a rewrite of ";
 
-  /** SQL has no RAISE, and the commit may be right behind, so this is a failing cast. */
-  private static final String CHECK =
-      "SELECT CAST('%s' || relname AS integer) FROM pg_class WHERE oid = ANY ('{%s}') AND %s";
-
   /** A rewrite keeps a table's OID. A restore does not, but it changes the stamp too. */
   private static final String TABLES =
       """
@@ -34,7 +30,10 @@ record RewriteCheck(String sql) {
   /** Checks some tables of the current schema. */
   static RewriteCheck of(Snapshot view, Set<String> tables) {
     var oids = String.join(",", view.list(TABLES, row -> row.text(1), tables));
-    return new RewriteCheck(CHECK.formatted(FAILED, oids, IS_REWRITTEN));
+    // SQL has no RAISE, and the commit may be right behind, so this is a failing cast.
+    return new RewriteCheck(
+        "SELECT CAST('%s' || relname AS integer) FROM pg_class WHERE oid = ANY ('{%s}') AND %s"
+            .formatted(FAILED, oids, IS_REWRITTEN));
   }
 
   static boolean hasFailed(SqlFailure failure) {

@@ -43,9 +43,6 @@ public final class PublishingCosts {
   private static final String TAKE_AND_INSERT =
       "INSERT INTO public.handled " + TAKE + " RETURNING event_id, seq";
 
-  private static final String CONFIRMED =
-      "WITH taken AS (%s) SELECT * FROM taken WHERE (SELECT done(count(*)) FROM taken) > 0";
-
   private static final String APPLIED = "SELECT max(position) FROM effect";
   private static final String QUEUED = "SELECT max(position) FROM subscription_feed";
   private static final String IS_EMPTY =
@@ -174,7 +171,11 @@ public final class PublishingCosts {
   private void take(String sql, Map<String, Long> seqs) {
     try (var worker = new Session(stand.database(Service.CONSUMER))) {
       for (int left = events; left > 0; ) {
-        var taken = worker.numbers(CONFIRMED.formatted(sql), BATCH);
+        var taken =
+            worker.numbers(
+                "WITH taken AS (%s) SELECT * FROM taken WHERE (SELECT done(count(*)) FROM taken) > 0"
+                    .formatted(sql),
+                BATCH);
         taken.forEach((id, seq) -> count(seqs, id.substring(0, id.indexOf('.')), seq));
         left -= taken.size();
         FixedRate.sleep(taken.size() < BATCH ? 0.01 : 0);

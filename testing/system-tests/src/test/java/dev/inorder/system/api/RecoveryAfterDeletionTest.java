@@ -202,8 +202,9 @@ class RecoveryAfterDeletionTest extends CommandStack {
 
   private void postMarked(String flow, int seq) {
     var event =
-        "{'flow_id':'%s','event_id':'foreign%d','seq':%<d,'schema':1,'kind':'log.noted','payload':{'mail':'%s'}}";
-    assertThat(postJson(consumer, "/inbox", event.formatted(flow, seq, MARKER))).startsWith("202");
+        "{'flow_id':'%s','event_id':'foreign%d','seq':%<d,'schema':1,'kind':'log.noted','payload':{'mail':'%s'}}"
+            .formatted(flow, seq, MARKER);
+    assertThat(postJson(consumer, "/inbox", event)).startsWith("202");
   }
 
   @Test
