@@ -9,10 +9,10 @@ import dev.inorder.spring.InorderHandler;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** What workers and handler methods declare about their subscription. */
 @EnabledIf(Stack.NEEDED)
@@ -33,11 +33,6 @@ class DeclarationIT extends WorkerFixture {
     void other() {}
   }
 
-  @AfterEach
-  void deleteSuccessor() {
-    Stack.request(Stack.CONSUMER, "DELETE", "/subscriptions/" + name + "_new", "{\"force\":true}");
-  }
-
   @Test
   void newNameIsAnOutageUntilTheHandlerStatesItsFormerName() throws SQLException {
     Stack.register("renamed", "{\"type\":\"renamed\"}");
@@ -48,19 +43,23 @@ class DeclarationIT extends WorkerFixture {
     }
     Stack.queue(name, "renamed.sent", List.of(name + ":A"));
 
-    var builder = Worker.builder(Stack.POOL, name + "_new", this::write);
+    // The application's role may not subscribe.
+    var owner = new DriverManagerDataSource(Stack.POSTGRES.url());
+    var builder = Worker.builder(owner, name + "_new", this::write);
     try (var unaware = builder.subscribe(List.of("renamed.*")).start()) {
       Stack.eventually(() ->
           assertThat(unaware.outage().toString()).contains("2 stored events", name, "formerly"));
     }
     List<ReceivedEvent> seen = new CopyOnWriteArrayList<>();
-    try (var context = Adapter.context(Adapter.SPRING_JDBC.manager(Stack.POOL), name)) {
+    try (var context = Adapter.context(Adapter.SPRING_JDBC.manager(owner), name)) {
       context.registerBean(Renamed.class, () -> new Renamed(seen));
       context.refresh();
+      Stack.eventually(() -> assertThat(seen).isNotEmpty());
       Stack.awaitLag(name + "_new", 0);
     }
 
     assertThat(seen).map(this::label).containsExactly("A2");
+    Stack.request(Stack.CONSUMER, "DELETE", "/subscriptions/" + name + "_new", "");
   }
 
   @Test
