@@ -145,7 +145,9 @@ class NodeSettingsTest {
 
   @Test
   void misspeltKindOfAnOwnFlowTypeIsRefused() throws IOException {
-    RunningNode.defineOrders(folder);
+    Files.writeString(
+        Files.createDirectory(folder.resolve("flows")).resolve("order.yaml"),
+        "{type: order, initial: a, states: {a: {on: {placed: a}}}}");
     var file =
         "name: a\nupstreams: {a: {from: now}}\nkafka: a:1\nsubscriptions: {s: {kinds: [order.place], kafka: {topic: t}}}";
 

@@ -11,14 +11,15 @@ import org.jspecify.annotations.Nullable;
 /** Asks the consumer regularly whether a worker has a handler that no event can reach. */
 final class KindCheck {
   private static final Duration INTERVAL = Duration.ofMinutes(1);
-  private static final Duration INTERVAL_AFTER_FAULT = Duration.ofSeconds(5);
+  private static final Duration SHORT_INTERVAL = Duration.ofSeconds(5);
   private static final String CHECK = "SELECT %s.check_kinds(?, ?)";
 
   private final SchemaName schema;
   private final String subscription;
   private final List<String> kinds;
   private volatile @Nullable String fault;
-  private long dueAt = System.nanoTime();
+  private final long startedAt = System.nanoTime();
+  private long dueAt = startedAt;
 
   KindCheck(SchemaName schema, String subscription, List<String> kinds) {
     this.schema = schema;
@@ -41,7 +42,9 @@ final class KindCheck {
       }
       fault = found;
     });
-    dueAt = System.nanoTime() + (fault == null ? INTERVAL : INTERVAL_AFTER_FAULT).toNanos();
+    // A node that has started with the application is still fetching its flow types.
+    boolean isSettled = fault == null && System.nanoTime() - startedAt > INTERVAL.toNanos();
+    dueAt = System.nanoTime() + (isSettled ? INTERVAL : SHORT_INTERVAL).toNanos();
   }
 
   private @Nullable String check(Connection connection) throws SQLException {

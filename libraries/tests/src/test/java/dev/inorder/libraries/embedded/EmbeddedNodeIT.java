@@ -298,14 +298,14 @@ class EmbeddedNodeIT extends Applications {
         "{type: parcel, initial: a, states: {a: {on: {sent: a, deliverd: a}}}}");
 
     start(database, "--spring.application.name=post");
-    eventually(() -> assertThat(output.getAll()).contains("names the kind"));
+    eventually(() -> assertThat(output.getAll()).contains("is never called"));
     closeContexts();
     assertThatThrownBy(() -> start(database, "--spring.application.name=mail"))
         .rootCause()
         .hasMessageContaining("set inorder.name=post");
 
     assertThat(output.getAll())
-        .contains("names the kind parcel.delivered, but", "APPLICATION FAILED TO START")
+        .contains("handler of parcel.delivered is never called", "APPLICATION FAILED TO START")
         .doesNotContain("names the kind parcel.sent");
   }
 

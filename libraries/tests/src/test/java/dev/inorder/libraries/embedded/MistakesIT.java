@@ -4,6 +4,7 @@ import static dev.inorder.libraries.embedded.Database.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.inorder.spring.InorderAutoConfiguration;
 import dev.inorder.spring.InorderHandler;
@@ -26,6 +27,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -186,24 +188,22 @@ class MistakesIT extends Applications {
   /** The messages about an unknown key list the known ones. */
   @Test
   @Tag("one-boot")
-  void metadataHasEveryKey(CapturedOutput output) throws IOException {
+  void metadataHasEveryKey() throws IOException {
     var metadata = new StringBuilder();
     for (var file :
         new PathMatchingResourcePatternResolver()
             .getResources("classpath*:META-INF/spring-configuration-metadata.json")) {
       metadata.append(file.getContentAsString(UTF_8));
     }
-    assertThatThrownBy(() ->
-            start(
-                database,
-                "--inorder.qqqqqqqq=1",
-                "--inorder.handlers.q=1",
-                "--inorder.embedded.q=1"))
-        .hasStackTraceContaining("inorder.qqqqqqqq");
+    var errors = new StringBuilder();
+    for (var key : List.of("qqqqqqqq", "handlers.q", "embedded.q")) {
+      var error = catchThrowable(() -> start(database, "--inorder.%s=1".formatted(key)));
+      errors.append(NestedExceptionUtils.getMostSpecificCause(error).getMessage()).append('\n');
+    }
 
     var names =
         Pattern.compile("(inorder[.a-z]*?[.])q+ is not .* (?:are|one of) (.*)")
-            .matcher(output.getAll())
+            .matcher(errors)
             .results()
             .flatMap(found ->
                 Stream.of(found.group(2).split(", | and | or "))
