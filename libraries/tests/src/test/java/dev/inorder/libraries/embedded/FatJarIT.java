@@ -72,7 +72,8 @@ class FatJarIT {
   @Test
   void batchJobExitsEvenIfItsPortWasUsedAndNeedsNoTemporaryFolder() throws IOException {
     var arguments = new ArrayList<>(database.properties());
-    arguments.addAll(List.of("--replica=job", "--inorder.handlers.enabled=false"));
+    arguments.addAll(
+        List.of("--replica=job", "--inorder.handlers.enabled=false", "--inorder.ports=0"));
     var job = Jvm.start(folder.resolve("job.log"), buildJar(), arguments);
     replicas.add(job);
     eventually(() -> assertThat(job.log()).contains("Started Parcels"));
