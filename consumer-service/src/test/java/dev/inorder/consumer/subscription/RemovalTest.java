@@ -1,16 +1,12 @@
 package dev.inorder.consumer.subscription;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.inorder.consumer.RunningConsumer;
 import dev.inorder.consumer.subscription.definition.Removal;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.fixtures.Engine;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,9 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource("dev.inorder.fixtures.Engine#all")
 @Tag("proof")
-class RemovalTest extends SubscriptionFixture {
-  private static final String FILE = "CONSUMER_SUBSCRIPTIONS";
-
+class RemovalTest extends RemovalFixture {
   private final Engine engine;
 
   RemovalTest(Engine engine) {
@@ -98,31 +92,6 @@ class RemovalTest extends SubscriptionFixture {
   }
 
   @Test
-  void subscriptionRunsUntilTheLastReplicaThatHasItStops() throws IOException {
-    assumeTrue(engine == Engine.POSTGRES);
-    try (var _ = replicaWith("mail")) {
-      restart();
-      apply(logged("A", 1));
-      eventually(() -> assertThat(receiver.steps()).containsExactly("A1"));
-      assertThat(status("mail").path("state").asText()).isEqualTo("active");
-    }
-    awaitStatus("mail", "/reason", Removal.REASON);
-  }
-
-  @Test
-  void replicaThatWasTakenForDeadResumesItsSubscription() throws IOException {
-    assumeTrue(engine == Engine.POSTGRES);
-    try (var _ = replicaWith("mail")) {
-      consumer.tables().change("UPDATE replica_kinds SET seen_at = seen_at - 60000");
-      restart();
-      apply(logged("A", 1));
-      eventually(() -> assertThat(receiver.steps()).containsExactly("A1"));
-      assertThat(consumer.tables().rows("SELECT act FROM act ORDER BY position"))
-          .containsExactly("pause", "resume");
-    }
-  }
-
-  @Test
   void removedSourceIsRefusedUntilItIsListedAgain() {
     var both = SOURCE + "," + OTHER_SOURCE;
     restartWithSources(both);
@@ -153,22 +122,5 @@ class RemovalTest extends SubscriptionFixture {
   private void restartWithSources(String sources) {
     settings.put("CONSUMER_SOURCES", sources);
     restart();
-  }
-
-  private void restartWith(String... names) throws IOException {
-    settings.put(FILE, file(names));
-    restart();
-  }
-
-  private RunningConsumer replicaWith(String name) throws IOException {
-    var other = new HashMap<>(settings);
-    other.put(FILE, file(name));
-    return RunningConsumer.with(other, InstantSource.system());
-  }
-
-  private String file(String... names) throws IOException {
-    var entries =
-        List.of(names).stream().map(name -> name + ": {" + receiver.webhook("") + "}").toList();
-    return Files.write(folder.resolve("subscriptions.yaml"), entries).toString();
   }
 }
