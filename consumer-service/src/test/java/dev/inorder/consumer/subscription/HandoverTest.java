@@ -82,7 +82,7 @@ class HandoverTest extends SubscriptionFixture {
                     "{\"from\":\"now\",\"kinds\":[\"order.*\"]," + receiver.webhook("") + "}")
                 .items("errors", "pointer"))
         .containsExactly("/from");
-    subscribe("new", "\"from\":\"beginning\"," + receiver.webhook(""));
+    subscribe("new", "\"from\":\"beginning\",\"kinds\":[\"order.*\"]," + receiver.webhook(""));
     assertThat(status("new").path("lag").asInt(-1)).isZero();
   }
 

@@ -104,6 +104,8 @@ class StartRuleTest extends KindFixture {
     assertThat(put("s", "beginning", "log.noted")).contains("is now and cannot be changed");
     assertThat(put("s", "now", "log.noted", "log.c")).contains("updated");
     apply(logged("A", 5));
+    // A request that is in flight when an earlier event is queued is sent again.
+    awaitHandled("s");
     assertThat(put("s", "beginning", "log.*")).contains("updated");
     assertThat(put("s", "", "log.*")).contains("unchanged");
 
