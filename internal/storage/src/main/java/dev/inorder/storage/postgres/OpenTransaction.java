@@ -71,8 +71,6 @@ final class OpenTransaction implements AutoCloseable {
       """
           .formatted(Dialect.GUARD_FAILED, PREPARE);
 
-  private static final String COMMIT_AND_TELL_IF_EMPTY =
-      "SELECT pg_current_xact_id_if_assigned() IS NULL, (%s); COMMIT";
   private static final int STANDBY_TIMEOUT_MS = 10_000;
 
   private final Connection connection;
@@ -241,7 +239,9 @@ final class OpenTransaction implements AutoCloseable {
   }
 
   private boolean commitWithStandby() {
-    var sql = COMMIT_AND_TELL_IF_EMPTY.formatted(rewrites.map(RewriteCheck::sql).orElse("NULL"));
+    var sql =
+        "SELECT pg_current_xact_id_if_assigned() IS NULL, (%s); COMMIT"
+            .formatted(rewrites.map(RewriteCheck::sql).orElse("NULL"));
     try (var commit = connection.prepareStatement(sql + pipeline.comment)) {
       // Only a cancel request ends the backend's wait; closing the socket does not.
       int half = connection.getNetworkTimeout() / 2;
