@@ -155,7 +155,7 @@ sealed interface DeliveryMode {
       readersChanged();
     }
 
-    /** After pg_upgrade, the readers confirm in place of a relay that nothing was lost. */
+    /** The readers confirm in place of a relay that PostgreSQL has lost nothing. */
     @Override
     public void readersChanged() {
       parts.detector.confirmBy(new ReaderCopyStore(parts.engine.database()));

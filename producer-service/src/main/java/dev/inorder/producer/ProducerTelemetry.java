@@ -143,7 +143,7 @@ final class ProducerTelemetry {
     if (epoch.awaitsConfirmation()) {
       log.warn(
           "{}; writes resume once a relay has queried the consumer or, without a relay, once every reader has fetched",
-          Epoch.Restored.UPGRADED);
+          epoch.restored().orElseThrow().why());
       return;
     }
     epoch

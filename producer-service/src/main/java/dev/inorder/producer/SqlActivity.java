@@ -8,10 +8,13 @@ public record SqlActivity(Database database) {
   private static final String FINGERPRINT =
       """
       SELECT concat_ws(' ', (SELECT max(position) FROM outbox_log), (SELECT max(version) FROM dispatch_state)),
-        concat((SELECT (epoch, xmin, tableoid) FROM epoch ORDER BY number DESC LIMIT 1))\
+        concat((SELECT (epoch, xmin, tableoid) FROM epoch ORDER BY number DESC LIMIT 1), current_setting('synchronous_standby_names'))\
       """;
 
-  /** Changes with the epoch and the backlog. A commit out of order shows once it is claimed. */
+  /**
+   * Changes with the epoch, the standbys and the backlog. A commit out of order shows once it is
+   * claimed.
+   */
   Fingerprint fingerprint() {
     return database
         .peek(FINGERPRINT, row -> new Fingerprint(row.text(1), row.text(2)))

@@ -2,6 +2,7 @@ package dev.inorder.producer.continuity;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,12 +25,19 @@ public record Epoch(long number, Instant since, Optional<Restored> restored) {
     static final String COPIED = "the database was restored from a copy";
 
     /** This text is stored and compared, so it must not change. */
-    public static final String UPGRADED =
+    static final String UPGRADED =
         "PostgreSQL was upgraded, and the consumer has not yet confirmed that nothing was lost";
+
+    /** This text is stored and compared, so it must not change. */
+    static final String PROMOTED =
+        "PostgreSQL was promoted or recovered, and the consumer has not yet confirmed that nothing was lost";
+
+    /** These reasons are only suspicions. The SQL function append knows them by their start. */
+    private static final List<String> UNCONFIRMED = List.of(UPGRADED, PROMOTED);
 
     /** Whether only a consumer revealed it, so that the producer may have committed since. */
     boolean wasUnnoticed() {
-      return !why.equals(COPIED) && !why.equals(UPGRADED);
+      return !why.equals(COPIED) && !UNCONFIRMED.contains(why);
     }
 
     /**
@@ -48,6 +56,6 @@ public record Epoch(long number, Instant since, Optional<Restored> restored) {
 
   /** Whether the producer continues by itself once its consumers confirm that nothing was lost. */
   public boolean awaitsConfirmation() {
-    return restored.filter(found -> found.why.equals(Restored.UPGRADED)).isPresent();
+    return restored.filter(found -> Restored.UNCONFIRMED.contains(found.why)).isPresent();
   }
 }

@@ -41,8 +41,14 @@ public record EpochStore(Database database) {
       """
       UPDATE epoch SET restored_at = ?, restored = ?, incarnation = ?3
       WHERE number = (SELECT max(number) FROM epoch) AND incarnation <> ?3
-      AND (restored_at IS NULL OR restored = ?4)\
+      AND (restored_at IS NULL OR restored IN (?4, ?5))\
       """;
+
+  private static final Sql IS_UNBROKEN =
+      new Sql("SELECT 1", "SELECT epoch_is_unbroken(timeline, had_standby) FROM epoch " + LAST);
+
+  private static final String SUSPECT =
+      "UPDATE epoch SET restored_at = ?, restored = ? " + LAST + " AND restored_at IS NULL";
 
   private static final String RESTORE =
       """
@@ -66,29 +72,35 @@ public record EpochStore(Database database) {
   private static final String CONFIRM =
       """
       UPDATE epoch SET restored_at = NULL, restored = NULL
-      WHERE number = (SELECT max(number) FROM epoch) AND restored = ?\
+      WHERE number = (SELECT max(number) FROM epoch) AND restored IN (?, ?)\
       """;
 
+  private static final String SERVER =
+      "epoch_home(tableoid), epoch_timeline(), current_setting('synchronous_standby_names') <> ''";
+
   private static final String IS_STAMPED =
-      "(stamp, home) IS NOT DISTINCT FROM (epoch_stamp(xmin, tableoid), epoch_home(tableoid))";
+      "(stamp, home, timeline, had_standby) IS NOT DISTINCT FROM (epoch_stamp(xmin, tableoid), "
+          + SERVER
+          + ")";
 
   private static final Sql PRESENT_IF_STAMPED = new Sql(PRESENT, PRESENT + " AND " + IS_STAMPED);
 
   /**
    * The column {@code stamp} identifies the transaction that last wrote the epoch's row, and {@code
-   * home} identifies its cluster, database and table. A loaded dump has another home, so the SQL
-   * function append rejects events there until this service has checked the database.
+   * home} identifies its cluster, database and table. A loaded dump has another home, and a
+   * recovered server another timeline, so the SQL function append rejects events there until this
+   * service has checked the database.
    */
   private static final Sql STAMP_PRESENT =
       new Sql(
           PRESENT,
           """
           WITH stamped AS (
-            UPDATE epoch SET stamp = epoch_stamp(pg_current_xact_id()::xid, tableoid), home = epoch_home(tableoid)
+            UPDATE epoch SET (stamp, home, timeline, had_standby) = (epoch_stamp(pg_current_xact_id()::xid, tableoid), %s)
             %s AND NOT (%s)
           ) %s\
           """
-              .formatted(LAST, IS_STAMPED, PRESENT));
+              .formatted(SERVER, LAST, IS_STAMPED, PRESENT));
 
   /** SQLite never skips a position, so one that is missing from its outbox is archived. */
   private static final Sql HOLDS =
@@ -125,18 +137,27 @@ public record EpochStore(Database database) {
     }
     boolean isUpgraded = tx.one(IS_UPGRADED.in(tx), row -> row.flag(1));
     var why = isUpgraded ? Restored.UPGRADED : Restored.COPIED;
-    tx.change(RESTORE_COPY, now.toEpochMilli(), why, database.incarnation(), Restored.UPGRADED);
+    tx.change(
+        RESTORE_COPY,
+        now.toEpochMilli(),
+        why,
+        database.incarnation(),
+        Restored.UPGRADED,
+        Restored.PROMOTED);
+    if (!tx.one(IS_UNBROKEN.in(tx), row -> row.flag(1))) {
+      tx.change(SUSPECT, now.toEpochMilli(), Restored.PROMOTED);
+    }
     return stamp(tx);
   }
 
   /** Continues an epoch that {@linkplain Epoch#awaitsConfirmation awaits confirmation}. */
   Epoch confirm(Instant now) {
     return database.write(tx -> {
-      boolean isConfirmed = tx.change(CONFIRM, Restored.UPGRADED) == 1;
+      boolean isConfirmed = tx.change(CONFIRM, Restored.UPGRADED, Restored.PROMOTED) == 1;
       var epoch = stamp(tx);
       if (isConfirmed) {
         var subject = "epoch " + epoch.number();
-        var reason = "nothing was lost in pg_upgrade";
+        var reason = "the consumers have no event that PostgreSQL has lost";
         AuditTable.add(tx, now, new Entry("go_on", subject, "producer", reason));
       }
       return epoch;

@@ -123,7 +123,7 @@ public final class RestoreDetector {
     }
   }
 
-  /** Continues after pg_upgrade once every reader has shown that nothing was lost. */
+  /** Continues after pg_upgrade or a failover once every reader has shown that nothing was lost. */
   public void confirmBy(ReaderCopyStore readers) {
     var current = epoch;
     if (current.awaitsConfirmation() && readers.isNoneAhead(current)) {

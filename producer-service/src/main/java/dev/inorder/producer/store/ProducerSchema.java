@@ -66,7 +66,8 @@ public final class ProducerSchema {
               "postgres/023-oldest-release.sql",
               "postgres/024-no-holds.sql",
               "postgres/025-rewritten-tables.sql",
-              "postgres/026-no-sampled-payloads.sql"),
+              "postgres/026-no-sampled-payloads.sql",
+              "postgres/027-timelines.sql"),
           List.of(
               "flow_insert",
               "outbox_insert",
@@ -74,6 +75,8 @@ public final class ProducerSchema {
               "dispatch_wake",
               "epoch_stamp",
               "epoch_home",
+              "epoch_timeline",
+              "epoch_is_unbroken",
               "snapshot_require",
               "append_refuse",
               "canonical_sort_key",

@@ -38,6 +38,9 @@ public enum Release {
             SELECT system_identifier || '-' || oid FROM pg_control_system(), pg_database
             WHERE datname = current_database()));
         END LOOP;
+        IF to_regproc('outbox.epoch_home') IS NOT NULL THEN
+          UPDATE outbox.epoch SET home = outbox.epoch_home(tableoid);
+        END IF;
       END $$;
       UPDATE outbox.epoch SET stamp = outbox.epoch_stamp(pg_current_xact_id()::xid, tableoid);
       """;

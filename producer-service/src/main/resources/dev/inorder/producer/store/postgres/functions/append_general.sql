@@ -29,7 +29,8 @@ DECLARE
 BEGIN
   SELECT own.digest, own.rules,
     EXISTS (SELECT FROM flow_type_event AS used WHERE used.kind = kind COLLATE "C"),
-    (SELECT restored_at IS NULL AND (stamp = epoch_stamp(xmin, tableoid) OR home = epoch_home(tableoid))
+    (SELECT restored_at IS NULL
+      AND (stamp = epoch_stamp(xmin, tableoid) OR home = epoch_home(tableoid) AND epoch_is_unbroken(timeline, had_standby))
       FROM epoch ORDER BY number DESC LIMIT 1),
     pg_sequence_last_value(append_sequence()),
     CASE WHEN current_setting('transaction_isolation') <> 'serializable' THEN
@@ -79,9 +80,12 @@ BEGIN
       seen_seq := recorded.flow_seq;
     END IF;
     IF may_commit IS NOT TRUE THEN
-      RETURN append_refuse(503, CASE WHEN (SELECT restored_at FROM epoch ORDER BY number DESC LIMIT 1) IS NULL
-        THEN 'the database was restored, copied or upgraded since the producer last checked it; start or restart the producer'
-        ELSE 'the producer was restored to an older state and rejects new events until you run ./inorder resume' END);
+      RETURN append_refuse(503, (
+        SELECT CASE WHEN why IS NULL
+          THEN 'the database was restored, copied, promoted or upgraded since the producer last checked it; start or restart the producer'
+          WHEN why LIKE 'PostgreSQL was %' THEN why || '; start every consumer, or run ./inorder resume'
+          ELSE 'the producer was restored to an older state and rejects new events until you run ./inorder resume' END
+        FROM (SELECT (SELECT restored FROM epoch ORDER BY number DESC LIMIT 1)) AS own (why)));
     END IF;
 
     -- An upsert reads no index range, so flows do not conflict with their neighbours at SERIALIZABLE.

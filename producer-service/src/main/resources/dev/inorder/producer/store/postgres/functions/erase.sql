@@ -27,10 +27,11 @@ BEGIN
   ELSIF flow.erased IS NOT NULL THEN
     RETURN flow.erased;
   ELSIF (
-    SELECT restored_at IS NULL AND (stamp = epoch_stamp(xmin, tableoid) OR home = epoch_home(tableoid))
+    SELECT restored_at IS NULL
+      AND (stamp = epoch_stamp(xmin, tableoid) OR home = epoch_home(tableoid) AND epoch_is_unbroken(timeline, had_standby))
     FROM epoch ORDER BY number DESC LIMIT 1
   ) IS NOT TRUE THEN
-    RETURN append_refuse(503, 'the database was restored, copied or upgraded; start the producer, and run ./inorder resume if it asks for that');
+    RETURN append_refuse(503, 'the database was restored, copied, promoted or upgraded; start the producer, and run ./inorder resume if it asks for that');
   END IF;
   seq := flow.seq + 1;
   IF dry_run THEN
