@@ -52,8 +52,9 @@ const REMEDIES: Record<string, string> = {
 export function translated(cause: unknown): unknown {
   const { code = '', message } = unwrapped(cause);
   // An ORM's error has the statement's parameters, and with them the payload.
-  if (/^IN\d{3}$/.test(code)) return new (REFUSALS[code.slice(2)] ?? Refused)(message, { cause: Object.assign(new Error(message), { code }) });
-  return REMEDIES[code] ? new InorderError(`${message}. ${REMEDIES[code]}`, { cause }) : cause;
+  const bare = { cause: Object.assign(new Error(message), { code }) };
+  if (/^IN\d{3}$/.test(code)) return new (REFUSALS[code.slice(2)] ?? Refused)(message, bare);
+  return REMEDIES[code] ? new InorderError(`${message}. ${REMEDIES[code]}`, bare) : cause;
 }
 
 /** Returns whether the guard's cursor or its trigger has refused a commit, which ends the transaction. */

@@ -107,9 +107,10 @@ def _refusals() -> Iterator[None]:
     try:
         yield
     except Exception as error:
-        state, message = sqlstate(error), str(_native_error(error)).partition("\n")[0]
+        native = _native_error(error)  # SQLAlchemy's quotes the payload.
+        state, message = sqlstate(error), str(native).partition("\n")[0]
         if state.startswith("IN"):
-            raise REFUSALS[int(state[2:])](message) from _native_error(error)  # SQLAlchemy's quotes the payload.
+            raise REFUSALS[int(state[2:])](message) from native
         if state in _REMEDIES:
-            raise InorderError(f"{message}. {_REMEDIES[state]}") from error
+            raise InorderError(f"{message}. {_REMEDIES[state]}") from native
         raise

@@ -45,8 +45,14 @@ sealed interface DeliveryMode {
   /** Catches up with what other replicas, and applications in SQL, have written. */
   void refresh();
 
-  /** A reader has fetched from the restored producer, or was deleted. */
-  default void readersChanged() {}
+  Parts parts();
+
+  /** Continues after pg_upgrade or a failover once neither the relay nor a reader is ahead. */
+  default void readersChanged() {
+    if (isCompared()) {
+      parts().detector.confirmBy(new ReaderCopyStore(parts().engine.database()));
+    }
+  }
 
   /** Whether no relay can still reveal a restore that has happened before the start. */
   boolean isCompared();
@@ -126,7 +132,11 @@ sealed interface DeliveryMode {
       return Optional.of(
           Loop.start(
               "history comparison",
-              () -> progress.compareReached(clock.instant(), telemetry::diverged),
+              () -> {
+                // The relay and the last reader may have reached different replicas.
+                readersChanged();
+                return progress.compareReached(clock.instant(), telemetry::diverged);
+              },
               telemetry::comparisonFailed));
     }
   }
@@ -153,12 +163,6 @@ sealed interface DeliveryMode {
     @Override
     public void refresh() {
       readersChanged();
-    }
-
-    /** The readers confirm in place of a relay that PostgreSQL has lost nothing. */
-    @Override
-    public void readersChanged() {
-      parts.detector.confirmBy(new ReaderCopyStore(parts.engine.database()));
     }
 
     @Override

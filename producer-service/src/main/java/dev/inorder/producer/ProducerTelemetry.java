@@ -142,7 +142,7 @@ final class ProducerTelemetry {
   void on(Epoch epoch) {
     if (epoch.awaitsConfirmation()) {
       log.warn(
-          "{}; writes resume once a relay has queried the consumer or, without a relay, once every reader has fetched",
+          "{}; writes resume once every reader has fetched, and any relay has queried the consumer",
           epoch.restored().orElseThrow().why());
       return;
     }

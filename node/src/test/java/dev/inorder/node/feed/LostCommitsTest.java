@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A failover or a point-in-time recovery must not let the producer reuse a lost event's seq. */
 @Tag("proof")
@@ -32,22 +32,24 @@ class LostCommitsTest extends Network {
     primary.close();
   }
 
+  enum Loss {
+    ASYNCHRONOUS_STANDBY,
+    STALE_SYNCHRONOUS_STANDBY,
+    POINT_IN_TIME
+  }
+
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void seqOfALostEventIsNotGivenToAnother(boolean isPointInTime) throws Exception {
-    startWith(isPointInTime ? primary.synchronousStandby() : primary.standby());
-    if (isPointInTime) {
-      orders.stop();
-      standby.crash();
-      primary.query("ALTER SYSTEM RESET synchronous_standby_names");
-      primary.query("SELECT pg_reload_conf()");
-      orders.restart();
-    } else {
-      standby.crash();
-    }
+  @EnumSource
+  void seqOfALostEventIsNotGivenToAnother(Loss loss) throws Exception {
+    startWith(loss == Loss.ASYNCHRONOUS_STANDBY ? primary.standby() : primary.synchronousStandby());
+    orders.stop();
+    standby.crash();
+    primary.query("ALTER SYSTEM RESET synchronous_standby_names");
+    primary.query("SELECT pg_reload_conf()");
+    orders.restart();
     commit("lost");
     failPrimary();
-    if (isPointInTime) {
+    if (loss == Loss.POINT_IN_TIME) {
       standby.recover();
     } else {
       standby.start();
@@ -57,6 +59,7 @@ class LostCommitsTest extends Network {
     assertAppendIsRefused("since the producer last checked it");
     assertThat(orders.restart().advance("A", "", "order.paid", "new").status()).isEqualTo(503);
     assertAppendIsRefused("has not yet confirmed");
+    assertThat(orders.producer("POST", "/flows/unknown/erase", SIGNED).status()).isEqualTo(503);
     payments.restart();
     eventually(() -> assertAppendIsRefused("until you run ./inorder resume"));
     assertThat(orders.inOutbox("SELECT event_id FROM outbox_log")).containsExactly("A-1");
@@ -74,6 +77,25 @@ class LostCommitsTest extends Network {
     eventually(
         () -> assertThat(orders.advance("A", "", "order.paid", "new").status()).isEqualTo(201));
     eventually(() -> assertThat(payments.handled("orders", "A")).containsExactly("A-1", "new"));
+  }
+
+  @Test
+  void relayDoesNotConfirmForAReader() throws Exception {
+    startWith(primary.standby());
+    failPrimary();
+    standby.promote();
+    orders.variables.put("PRODUCER_RELAY", "on");
+    var position = orders.restart().producer("/progress").path("position").asText();
+    var nothing = "{'next':'%s','from_start':false,'applied':[],'stalls':[]}".formatted(position);
+    var reply = orders.producer("POST", "/progress?after=" + position, nothing);
+    assertThat(reply.status()).as("%s", reply).isEqualTo(200);
+    assertThat(orders.producer("/progress").path("awaited").asBoolean()).isFalse();
+    assertAppendIsRefused("has not yet confirmed");
+
+    payments.restart();
+
+    eventually(
+        () -> assertThat(orders.advance("A", "", "order.paid", "new").status()).isEqualTo(201));
   }
 
   @Test

@@ -47,6 +47,9 @@ public final class RestoreDetector {
 
   private void update(Epoch found) {
     if (!found.equals(epoch)) {
+      if (found.awaitsConfirmation()) {
+        isCompared = false;
+      }
       epoch = found;
       listener.accept(found);
     }
@@ -60,9 +63,9 @@ public final class RestoreDetector {
     return epoch.restored().isPresent();
   }
 
-  /** Whether a relay has brought the consumer's high-water mark since the start or a reconnect. */
+  /** Whether a relay has brought the consumer's high-water mark since the server last changed. */
   public boolean isCompared() {
-    return isCompared && !epoch.awaitsConfirmation();
+    return isCompared;
   }
 
   /** Rereads the epoch, which another replica may have changed. */
@@ -110,14 +113,10 @@ public final class RestoreDetector {
   public void compare(Optional<Mark> latest) {
     synchronized (lock) {
       latestEpoch = latest.map(Mark::epoch).orElse(latestEpoch);
-      if (epoch.awaitsConfirmation()) {
-        latest
-            .filter(this::isLost)
-            .ifPresentOrElse(this::restored, () -> update(epochs.confirm(clock.instant())));
-      } else if (!isRestored() && latest.filter(this::isLost).isPresent()) {
+      if (!isKnownToHaveLost() && latest.filter(this::isLost).isPresent()) {
         // The mark may be from a new epoch that another replica has opened.
         refresh();
-        latest.filter(mark -> !isRestored() && isLost(mark)).ifPresent(this::restored);
+        latest.filter(mark -> !isKnownToHaveLost() && isLost(mark)).ifPresent(this::restored);
       }
       isCompared = true;
     }
@@ -127,7 +126,9 @@ public final class RestoreDetector {
   public void confirmBy(ReaderCopyStore readers) {
     var current = epoch;
     if (current.awaitsConfirmation() && readers.isNoneAhead(current)) {
-      compare(Optional.empty());
+      synchronized (lock) {
+        update(epochs.confirm(clock.instant()));
+      }
     }
   }
 
@@ -136,7 +137,7 @@ public final class RestoreDetector {
     synchronized (lock) {
       refresh();
       latestEpoch = Math.max(latestEpoch, cursor.epoch());
-      if (cursor.epoch() >= epoch.number() && (!isRestored() || epoch.awaitsConfirmation())) {
+      if (cursor.epoch() >= epoch.number() && !isKnownToHaveLost()) {
         restored("reader " + reader + " has read events that are no longer in the feed");
       }
     }
@@ -168,6 +169,10 @@ public final class RestoreDetector {
 
   private void restored(String why) {
     update(epochs.restored(epoch, why, clock.instant()));
+  }
+
+  private boolean isKnownToHaveLost() {
+    return isRestored() && !epoch.awaitsConfirmation();
   }
 
   private boolean isLost(Mark mark) {

@@ -106,7 +106,8 @@ public record ErasureStore(Database database, InstantSource clock, BooleanSuppli
     }
     var flow = FlowTable.find(tx, id);
     if (flow.isEmpty()) {
-      return new NotFound();
+      // The resume may bring the flow back.
+      return isRestored.getAsBoolean() ? new Restored() : new NotFound();
     }
     if (flow.get().type().isEmpty()) {
       return new BuiltIn();

@@ -3,8 +3,6 @@ package dev.inorder.consumer.subscription.definition;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.inorder.consumer.model.OperatorAction.What;
-import dev.inorder.consumer.store.OperatorActionTable;
 import dev.inorder.consumer.subscription.definition.Subscription.Condition;
 import dev.inorder.event.Signature;
 import dev.inorder.event.Word;
@@ -53,19 +51,6 @@ public final class SubscriptionStore {
   /** By name too, because the ID may have passed to a successor. */
   private static final String DELETE = "DELETE FROM subscription WHERE id = ? AND name = ?";
 
-  /** Any other pause replaces those by status 410 and by a removal, which end by themselves. */
-  private static final String PAUSE =
-      """
-      UPDATE subscription SET paused_at = CASE WHEN ?2 LIKE ?5 THEN coalesce(paused_at, ?1) ELSE ?1 END, paused_reason = ?2
-      WHERE id = ?3 AND (paused_at IS NULL OR paused_reason = ?6 OR (paused_reason LIKE ?4 || '%' AND ?2 <> ?4) OR (?2 LIKE ?5 AND paused_reason NOT LIKE ?5))\
-      """;
-
-  private static final String LAST_PAUSE =
-      """
-      SELECT actor, reason FROM act WHERE act = 'pause' AND position =
-        (SELECT max(position) FROM act WHERE subscription = ? AND act IN ('pause', 'resume'))\
-      """;
-
   /** The function {@code subscription_start} has this query too. */
   private static final String LAST_DELETION =
       """
@@ -73,11 +58,6 @@ public final class SubscriptionStore {
         AND entry NOT LIKE '%"reason":"temporary"}' ORDER BY position DESC LIMIT 1\
       """;
 
-  private static final String RESUME =
-      """
-      UPDATE subscription SET paused_at = NULL, paused_reason = NULL
-      WHERE id = ? AND paused_at IS NOT NULL\
-      """;
   private static final String SET_OUTAGE =
       "UPDATE subscription SET down_at = ?, down_reason = ? WHERE id = ? AND definition = ?";
   private static final String END_OUTAGE =
@@ -112,10 +92,12 @@ public final class SubscriptionStore {
   private final ReplicaKindsTable replicas = new ReplicaKindsTable();
   private final Database database;
   private final InstantSource clock;
+  private final SqlPauses pauses;
 
   public SubscriptionStore(Database database, InstantSource clock) {
     this.database = database;
     this.clock = clock;
+    this.pauses = new SqlPauses(clock);
   }
 
   public List<Subscription> list() {
@@ -247,9 +229,9 @@ public final class SubscriptionStore {
       var changed = removedOrReturned(tx, own);
       for (var each : changed) {
         if (Removal.hasPaused(each)) {
-          resume(tx, each, new Signature("consumer-service", "it is back in its file"));
+          pauses.resume(tx, each, new Signature("consumer-service", "it is back in its file"));
         } else {
-          pause(tx, each, new Signature("consumer-service", Removal.REASON));
+          pauses.pause(tx, each, new Signature("consumer-service", Removal.REASON));
         }
       }
       return changed;
@@ -289,7 +271,7 @@ public final class SubscriptionStore {
     }
     tx.changeOne(END_OUTAGE, old.id());
     if (old.pause().map(Condition::reason).equals(Optional.of(Subscription.GONE))) {
-      resume(tx, old, new Signature("consumer-service", "the webhook was changed"));
+      pauses.resume(tx, old, new Signature("consumer-service", "the webhook was changed"));
     }
   }
 
@@ -297,9 +279,10 @@ public final class SubscriptionStore {
     write(tx, wanted, "create");
     // An older file may still have a name that was handed over and then deleted.
     if (wanted.isDeclared()) {
-      tx.find(LAST_PAUSE, row -> new Signature(row.text(1), row.text(2)), wanted.name())
+      pauses
+          .last(tx, wanted.name())
           .filter(last -> Handover.isMoved(last.reason()))
-          .ifPresent(last -> pause(tx, wanted, last));
+          .ifPresent(last -> pauses.pause(tx, wanted, last));
     }
   }
 
@@ -309,11 +292,12 @@ public final class SubscriptionStore {
     if (wanted.definition().hasOtherEndpointThan(old.definition())) {
       tx.changeOne(END_OUTAGE, old.id());
     }
-    Handover.inheritedPause(old).ifPresent(by -> pause(tx, list(tx, wanted.name()).getFirst(), by));
+    Handover.inheritedPause(old)
+        .ifPresent(by -> pauses.pause(tx, list(tx, wanted.name()).getFirst(), by));
     var left =
         Subscription.unstored(wanted.id(), old.definition(), old.isDeclared(), wanted.starts());
     write(tx, left, "create");
-    pause(tx, left, Handover.pauseFor(wanted.name()));
+    pauses.pause(tx, left, Handover.pauseFor(wanted.name()));
   }
 
   private void write(Transaction tx, Subscription wanted, String action) {
@@ -342,29 +326,12 @@ public final class SubscriptionStore {
   public boolean pause(Subscription subscription, Signature by) {
     return database.write(tx ->
         (!by.reason().equals(Subscription.GONE) || unlessRedirected(tx, subscription).isPresent())
-            && pause(tx, subscription, by));
-  }
-
-  private boolean pause(Transaction tx, Subscription subscription, Signature by) {
-    int rows =
-        tx.change(
-            PAUSE,
-            clock.millis(),
-            by.reason(),
-            subscription.id(),
-            Subscription.GONE,
-            Subscription.REBUILDING + "%",
-            Removal.REASON);
-    return record(tx, What.PAUSE, subscription, by, rows);
+            && pauses.pause(tx, subscription, by));
   }
 
   /** Returns false if it was not paused. */
   public boolean resume(Subscription subscription, Signature by) {
-    return database.write(tx -> resume(tx, subscription, by));
-  }
-
-  private boolean resume(Transaction tx, Subscription subscription, Signature by) {
-    return record(tx, What.RESUME, subscription, by, tx.change(RESUME, subscription.id()));
+    return database.write(tx -> pauses.resume(tx, subscription, by));
   }
 
   public void setOutage(Subscription subscription, Optional<Condition> outage) {
@@ -381,18 +348,6 @@ public final class SubscriptionStore {
     return tx.find(DEFINITION, row -> row.text(1), known.id())
         .filter(stored ->
             !StoredDefinition.read(known.name(), stored).hasOtherEndpointThan(known.definition()));
-  }
-
-  /** Records an action if it has changed a row, and returns whether it has. */
-  private boolean record(
-      Transaction tx, What what, Subscription subscription, Signature by, int rows) {
-    if (rows == 1) {
-      var action =
-          new OperatorActionTable.OnSubscription(
-              what, subscription.id(), subscription.name(), Optional.empty(), by);
-      OperatorActionTable.add(tx, action, clock.instant());
-    }
-    return rows == 1;
   }
 
   /**
