@@ -127,7 +127,7 @@ public final class ConsumerService implements AutoCloseable {
             kit,
             new ConsumerTelemetry(kit),
             runners,
-            new DeletionTelemetry(kit),
+            new DeletionTelemetry(kit, "consumer"),
             new CompletableFuture<>());
     var first = SourcePipeline.open(settings.database(), shared);
     var store = new SubscriptionStore(first.database(), clock);

@@ -38,7 +38,7 @@ record DeletionWiring(EventDeleter loop, ErasureStore erasures, InstantSource cl
               return new SqlOutboxLedger(
                   database, clock, new SqlOutboxHolds(mode.retention(), recovery.isRestored()));
             });
-    var telemetry = new DeletionTelemetry(kit);
+    var telemetry = new DeletionTelemetry(kit, "producer");
     var loop = new EventDeleter(deletions, settings.retention(), clock, telemetry);
     telemetry.show(() -> List.of(loop), clock);
     return new DeletionWiring(loop, new ErasureStore(database, clock, recovery::isRestored), clock);

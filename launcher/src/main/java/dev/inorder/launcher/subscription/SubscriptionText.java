@@ -24,6 +24,9 @@ import java.util.Set;
  * @param connection the options that lead a pasted command to the same consumer
  */
 public record SubscriptionText(Terminal terminal, Optional<String> source, String connection) {
+  /** It begins the reason with which the consumer pauses a subscription's former name. */
+  private static final String RENAMED = "its progress has moved to subscription ";
+
   private static final Set<String> ORDINARY_STATES =
       Set.of("handled", "waiting", "failing", "passed");
   private static final String INDENT = "  ";
@@ -246,6 +249,12 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
           "Paused " + since,
           "Its tables may be empty. Unless the rebuild is still running, run it again:",
           List.of(Hint.command("subscriptions rebuild", name, connection + " --reason TEXT")));
+    }
+    if (isPaused(progress) && progress.path("reason").asText().startsWith(RENAMED)) {
+      return advice(
+          "Paused " + since,
+          "Once no worker uses this old name, delete it:",
+          List.of(Hint.command("subscriptions delete", name, connection)));
     }
     if (isPaused(progress)) {
       return advice(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.inorder.fixtures.Engine;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /** What the commands say about retention and erasure at a node and at its reader. */
 @Tag("proof")
@@ -48,6 +49,22 @@ class DeletionCommandsTest extends Network {
 
     at(payments, "explain A").paste("void").ok();
     eventually(() -> assertThat(payments.handled("orders", "A")).containsExactly("A-1", "A-5"));
+  }
+
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void formerNameThatHoldsAFlowIsToBeDeletedAndNotResumed() throws Exception {
+    var orders = orders(Engine.SQLITE);
+    var payments = reader(Engine.POSTGRES, "payments", orders, BEGINNING);
+    var renamed = "{'kinds':['order.*','refund.*'],'from':{'subscription':'all'}}";
+    assertThat(payments.consumer("PUT", "/subscriptions/new", renamed).status()).isEqualTo(201);
+
+    orders.append("order.noted", "A", 1);
+
+    eventually(() ->
+        assertThat(text(payments, "explain A"))
+            .contains("subscriptions delete all")
+            .doesNotContain("subscriptions resume"));
   }
 
   @Test

@@ -63,7 +63,7 @@ class TakeConfirmationTest extends TakeFixture {
     worker.setAutoCommit(true);
 
     assertRaises(() -> run(worker, ALL), REFUSED, "took 3 events and confirmed 0");
-    assertRaises(() -> run(worker, ALL + " AS constraints"), REFUSED, "Turn autocommit off");
+    assertRaises(() -> run(worker, ALL + " AS constraints"), REFUSED, "If autocommit is on");
     assertRaises(
         () -> run(worker, "DO 'BEGIN PERFORM $.take(''stock''); COMMIT; END'"), REFUSED, "took 3");
 

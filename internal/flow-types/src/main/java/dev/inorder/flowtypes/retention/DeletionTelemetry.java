@@ -16,9 +16,11 @@ import java.util.stream.Stream;
 /** Turns what deletion does in a service's databases into log lines and metrics. */
 public final class DeletionTelemetry implements EventDeleter.Listener {
   private final KitTelemetry kit;
+  private final String service;
   private final Counter deleted;
 
-  public DeletionTelemetry(KitTelemetry kit) {
+  public DeletionTelemetry(KitTelemetry kit, String service) {
+    this.service = service;
     this.kit = kit;
     this.deleted =
         Counter.builder("inorder.events.deleted")
@@ -55,7 +57,7 @@ public final class DeletionTelemetry implements EventDeleter.Listener {
   @Override
   public void erased(FlowId flow) {
     LogMembers.of(kit.log().atInfo(), flow.value())
-        .log("removed the payloads of the erased flow {}", flow);
+        .log("the {} removed its payloads of the erased flow {}", service, flow);
   }
 
   @Override

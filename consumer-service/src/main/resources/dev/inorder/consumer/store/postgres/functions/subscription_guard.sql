@@ -38,5 +38,5 @@ BEGIN
   RAISE 'this transaction took % events and confirmed %, so it is rolled back. Handle every row of take, and call done(number of rows) before you commit',
     current_setting('inorder.taken'), concat('0', current_setting('inorder.done', true))::bigint
   USING ERRCODE = 'invalid_transaction_termination',
-    HINT = 'Turn autocommit off. A LIMIT, a WHERE, a join or fetching one row hides events; to get fewer, pass max_events to take. To only look, use peek.';
+    HINT = 'If autocommit is on, turn it off. A LIMIT, a WHERE, a join or fetching one row hides events; to get fewer, pass max_events to take. To only look, use peek.';
 END $$;
