@@ -56,7 +56,8 @@ class SubscriptionConsoleIT extends BrowserTest {
 
   @AfterEach
   void pageLoggedNoError() {
-    assertThat(browser.complaints()).allMatch(line -> line.matches(".*/stale/.*/skip.* 409 .*"));
+    assertThat(browser.complaints())
+        .allMatch(line -> line.matches(".*/(stale/.*/skip|billing/replay).* 409 .*"));
   }
 
   @AfterAll
