@@ -195,7 +195,7 @@ class NodeConsoleIT extends NetworkPageTest {
     assertThat(orders.producer().get("/readers/billing").status()).isEqualTo(404);
     var tables = new Tables(folder.resolve("orders/data/orders/producer.db"));
     assertThat(tables.count("audit WHERE entry LIKE '%tester%retired%'")).isEqualTo(1);
-    assertThat(browser.complaints()).isEmpty();
+    assertThat(browser.complaints()).singleElement().asString().contains("readers/billing", "409");
   }
 
   @Test
