@@ -10,11 +10,12 @@ LANGUAGE plpgsql AS 'BEGIN END';
 CREATE OR REPLACE FUNCTION subscription_rename(former text, wanted text) RETURNS boolean LANGUAGE plpgsql AS 'BEGIN END';
 CREATE OR REPLACE FUNCTION subscription_resembles(kind text, other text) RETURNS boolean LANGUAGE plpgsql AS 'BEGIN END';
 CREATE OR REPLACE FUNCTION check_kinds(subscription text, kinds text[]) RETURNS text LANGUAGE plpgsql AS 'BEGIN END';
+CREATE OR REPLACE FUNCTION snapshot_require(tables regclass[]) RETURNS void LANGUAGE plpgsql AS 'BEGIN END';
 REVOKE ALL ON FUNCTION subscription_start, subscription_rename FROM PUBLIC;
 GRANT EXECUTE ON FUNCTION check_kinds TO PUBLIC;
 
 DO $$ BEGIN
   EXECUTE format('ALTER FUNCTION subscription_start OWNER TO %s; ALTER FUNCTION subscription_rename OWNER TO %1$s;'
-      ' ALTER FUNCTION subscription_resembles OWNER TO %1$s; ALTER FUNCTION check_kinds OWNER TO %1$s',
+      ' ALTER FUNCTION subscription_resembles OWNER TO %1$s; ALTER FUNCTION check_kinds OWNER TO %1$s; ALTER FUNCTION snapshot_require OWNER TO %1$s',
     (SELECT relowner::regrole FROM pg_class WHERE oid = 'subscription_event'::regclass));
 END $$;

@@ -143,7 +143,8 @@ class SubscriptionCommandsIT extends StackTest {
     run("advance", "A", "reserved", "--amount=3", "--wait=applied").ok();
     var other = "1ba75bdb-67d0-40af-965d-4caadd4c52d1";
     assertThat(consumer().put("/sources/" + other, "{}").status()).isEqualTo(200);
-    subscribe();
+    var fromNow = definition().replaceFirst("\\{", "{\"from\":\"now\",");
+    assertThat(consumer().put("/subscriptions/mail", fromNow).status()).isEqualTo(201);
     var event =
         "{\"event_id\":\"A%d\",\"flow_id\":\"A\",\"seq\":%<d,\"kind\":\"%s\",\"schema\":1,\"payload\":{\"amount\":3}}";
     consumer().post("/inbox?source=" + other, event.formatted(1, "reserved"));

@@ -149,6 +149,12 @@ class ReleasedSqlIT extends StackTest {
     ReleasedData.execute(superuser, script("producer", release.from("producer")));
     ReleasedData.execute(superuser, script("consumer", release.from("consumer")));
 
+    assertThat(
+            Release.rows(
+                superuser,
+                "SELECT proname FROM pg_proc WHERE proowner = 'inorder'::regrole AND pronamespace::regnamespace::text ~ '^(in|out)box'"))
+        .as("functions that the owner could not replace in the next upgrade")
+        .isEmpty();
     start(release, superuser);
     assertThat(Release.rows(as("app", url), APPENDS)).containsExactly("1", "2", "3", "4");
   }
