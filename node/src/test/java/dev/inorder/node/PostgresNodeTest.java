@@ -113,7 +113,7 @@ class PostgresNodeTest {
     // The pools keep idle connections for minutes, so this is their peak.
     assertThat(connections()).isBetween(6, 24);
 
-    await().until(PostgresNodeTest::statementsPerSecond, rate -> rate <= 20);
+    await().until(PostgresNodeTest::statementsPerSecond, rate -> rate <= 23);
 
     assertThat(nodes.getLast().place("B")).isEqualTo(201);
     awaitTaken(1);

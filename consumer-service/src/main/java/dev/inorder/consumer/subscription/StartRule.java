@@ -3,7 +3,6 @@ package dev.inorder.consumer.subscription;
 import static java.util.stream.Collectors.toMap;
 
 import dev.inorder.consumer.subscription.definition.Backfills;
-import dev.inorder.consumer.subscription.definition.Backlog;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.InvalidSubscription;
 import dev.inorder.consumer.subscription.definition.Subscription;
@@ -97,7 +96,8 @@ record StartRule(SubscriptionStore store, Sources sources) {
   private static String count(List<StoredEvents> events) {
     long count = events.stream().mapToLong(StoredEvents::count).sum();
     return "%s%d stored event%s"
-        .formatted(count >= Backlog.COUNTED_UP_TO ? "at least " : "", count, count == 1 ? "" : "s");
+        .formatted(
+            count >= StoredEvents.COUNTED_UP_TO ? "at least " : "", count, count == 1 ? "" : "s");
   }
 
   private static InvalidSubscription refusal(Definition wanted, String why) {

@@ -21,7 +21,8 @@ public final class Removal {
   /** The subscriptions to pause or to resume. Other pauses are left alone. */
   static List<Subscription> pending(
       List<Subscription> stored, List<Definition> own, Predicate<String> isInAnyFile) {
-    var isInFile = isInAnyFile.or(own.stream().map(Definition::name).toList()::contains);
+    var names = own.stream().map(Definition::name).toList();
+    Predicate<String> isInFile = name -> names.contains(name) || isInAnyFile.test(name);
     return stored.stream()
         .filter(Subscription::isDeclared)
         .filter(each -> isInFile.test(each.name()) ? hasPaused(each) : each.pause().isEmpty())

@@ -24,7 +24,7 @@ BEGIN
         FROM (SELECT position, at $sql$ || matching || $sql$ AND kind <> ALL (ARRAY(SELECT kind FROM had))
           AND (kind LIKE '%%@%%' OR NOT kind ^@ ANY (ARRAY(SELECT left(kind, -1) FROM had WHERE kind LIKE '%%*')))
           ORDER BY position LIMIT $5) AS matching$sql$, place)
-      INTO source USING added, prefixes, had, own, CASE start WHEN 'now' THEN 0 ELSE 1000000 END;
+      INTO source USING added, prefixes, had, own, CASE start WHEN 'now' THEN 0 ELSE 10000 END;
       PERFORM snapshot_require(ARRAY(SELECT format('%I.%I', place, name)::regclass
         FROM unnest('{effect,flow_start,subscription_kind}'::text[]) AS name));
       positions := positions || jsonb_build_object(source.id, source.after);
@@ -60,7 +60,7 @@ BEGIN
   IF start IS NULL AND doubt IS NOT NULL THEN
     RAISE 'subscription % needs a start, because % %, and %. Start from beginning to handle them, or from now to leave them out%',
       quote_literal(wanted), CASE WHEN own IS NULL THEN 'its kinds match' ELSE format('adding %s matches', array_to_string(added, ', ')) END,
-      concat(CASE WHEN events >= 1000000 THEN 'at least ' END, events, ' stored event', CASE WHEN events <> 1 THEN 's' END), doubt,
+      concat(CASE WHEN events >= 10000 THEN 'at least ' END, events, ' stored event', CASE WHEN events <> 1 THEN 's' END), doubt,
       CASE WHEN own IS NULL THEN '. If it had another name before, state that with formerly, or in SQL with the start formerly:NAME'
         ELSE '; its other kinds keep their progress. Keep formerly, if you state it' END
     USING ERRCODE = 'invalid_parameter_value';
