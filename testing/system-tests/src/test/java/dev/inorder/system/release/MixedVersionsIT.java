@@ -5,6 +5,7 @@ import static dev.inorder.system.release.Build.CURRENT;
 import static dev.inorder.system.release.Build.PREVIOUS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.inorder.fixtures.Takes;
 import dev.inorder.fixtures.kafka.KafkaBroker;
 import dev.inorder.fixtures.kafka.ScratchTopic;
 import dev.inorder.launcher.client.Client;
@@ -99,6 +100,7 @@ class MixedVersionsIT {
     oldLibrary.awaitStart();
     oldBilling.awaitStart();
     append(oldLibrary.producer(), "loan:a", "opened");
+    ReleasedData.execute(billingUrl, Takes.ADOPT_DONE);
     Handled.takeOnly(billingUrl, "charge", "a 1");
 
     var library = startNode("library", CURRENT, libraryKeys);
