@@ -145,7 +145,7 @@ class AdvanceLinesTest {
       var head =
           """
           POST /flows/advance HTTP/1.1\r
-          Host: x\r
+          Host: localhost\r
           Content-Type: application/x-ndjson\r
           Transfer-Encoding: chunked\r
           \r

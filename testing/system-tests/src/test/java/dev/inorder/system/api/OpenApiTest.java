@@ -175,7 +175,7 @@ class OpenApiTest {
   private static void missAnEvent(Inspection inspection, int receiverPort) throws Exception {
     var put =
         """
-        PUT /subscriptions/mail {"kinds":["%%s"],"webhook":{\
+        PUT /subscriptions/mail {"kinds":["%%s"],"from":"now","webhook":{\
         "url":"http://127.0.0.1:%d/","secrets":["whsec_%s"]}} -> %%s\
         """
             .formatted(receiverPort, "A".repeat(32));
