@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A failover or a point-in-time recovery must not let the producer reuse a lost event's seq. */
 @Tag("proof")
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+@SuppressWarnings("NullAway.Init") // Each test begins with startWith.
 class LostCommitsTest extends Network {
   private static final String APPEND = "SELECT outbox.append('A', 'order.paid', '{}', 'new')";
 
