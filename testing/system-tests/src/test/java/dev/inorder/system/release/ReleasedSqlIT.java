@@ -340,7 +340,7 @@ class ReleasedSqlIT extends StackTest {
             source + "," + Release.SECOND_SOURCE));
     stack.start(Service.RELAY);
     for (var kinds : Map.of("lines", "log.*", "stock", "order.*").entrySet()) {
-      var definition = "{\"kinds\":[\"%s\"]}".formatted(kinds.getValue());
+      var definition = "{\"kinds\":[\"%s\"],\"from\":\"beginning\"}".formatted(kinds.getValue());
       assertThat(consumer().put("/subscriptions/" + kinds.getKey(), definition).status())
           .isEqualTo(201);
     }
