@@ -189,7 +189,7 @@ class OpenApiTest {
     inspection.prepare("/projection/door:1/apply", "{\"max_steps\":1}");
     // A change of kinds moves the subscription past the event before it responds.
     ask(inspection, put.formatted("released", "200 updated"));
-    ask(inspection, put.formatted("door.*", "200 kinds_added"));
+    ask(inspection, put.formatted("door.*", "200 updated"));
     await().untilAsserted(() -> ask(inspection, "GET /missed -> 200 missed"));
   }
 

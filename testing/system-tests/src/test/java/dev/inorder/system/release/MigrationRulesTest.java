@@ -48,6 +48,8 @@ class MigrationRulesTest {
       Map.of(
           "rows consumer_position.*",
               "The flags get the values that 0.5 sets for its own consumer. See RollbackIT.",
+          "rows epoch.*",
+              "Only the stamp changes, to the result of a function that 0.5 calls. See RollbackIT.",
           "rows flow_type.*",
               "Only untimed_digest changes, to the NULL that 0.5 expects. See RollbackIT.",
           "rows purged_queue.*",
