@@ -134,9 +134,12 @@ class TimeoutTest {
 
   @Test
   void fileOfAnOldReplicaLeavesTheTimeoutInForce() {
+    var old = ORDER.replace(", after: { 15m: expired }", "");
+    producer.register(old);
+    producer.register(ORDER);
     producer.append("running", "placed");
 
-    producer.register(ORDER.replace(", after: { 15m: expired }", ""));
+    producer.register(old);
 
     assertStarts("later", "placed", Duration.ofMinutes(15));
     producer.pass(Duration.ofHours(1));
