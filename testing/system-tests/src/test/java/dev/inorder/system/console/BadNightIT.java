@@ -49,7 +49,8 @@ class BadNightIT extends NetworkPageTest {
 
     assertThat(run(payments, skip).errors()).contains("needs the --plan");
     var plan = run(payments, skip + " --dry-run --json").json().path("plan").asText();
-    assertThat(run(payments, skip + " --plan=" + plan).ok()).contains("skipped: 3 failing flows");
+    assertThat(run(payments, skip + " --plan=" + plan).ok())
+        .containsPattern("\\A(.* are done[.]\n)*skipped: 3 failing flows");
     assertThat(run(payments, "flow --source=orders").ok()).contains("charge: 497 failing flows");
     assertThat(run(payments, "subscriptions retry charge --all").ok()).contains("retried: 497");
     eventually(() ->
