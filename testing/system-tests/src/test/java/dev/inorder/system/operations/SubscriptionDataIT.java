@@ -169,8 +169,8 @@ class SubscriptionDataIT extends StackTest {
   }
 
   private void subscribe(String name, String members) {
-    var reply =
-        consumer().put("/subscriptions/" + name, "{" + members + Receiver.webhook(port) + "}");
+    var definition = "{\"from\":\"now\"," + members + Receiver.webhook(port) + "}";
+    var reply = consumer().put("/subscriptions/" + name, definition);
     assertThat(reply.status()).as("%s", reply.body()).isEqualTo(201);
   }
 

@@ -154,7 +154,7 @@ enum Action {
     world.awaitReached(inbox, Map.of(flow, 3L));
     var subscriber = new Subscriber(world, inbox, type, event -> event.flowId().equals(flow));
     world.operator.takeUntilAccounted(subscriber);
-    world.delete(world.anyConsumer(), "/subscriptions/" + type, "{\"force\":true}");
+    world.delete(world.anyConsumer(), "/subscriptions/" + type, Stage.FORCED);
   }
 
   /** Writes a file, and returns the setting that names it. */

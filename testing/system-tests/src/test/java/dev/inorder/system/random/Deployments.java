@@ -115,7 +115,7 @@ final class Deployments {
       copy.addReplica(network.surroundings("drill"));
       copy.start("upstreams: { %s }".formatted(edge.upstream()));
       copy.node().awaitStart();
-      network.delete(copy.consumer(), "/subscriptions/" + EntryTable.SAGA, "{\"force\":true}");
+      network.delete(copy.consumer(), "/subscriptions/" + EntryTable.SAGA, Stage.FORCED);
       inbox.origin().book(flow, network.catalog.newestKind());
       inbox.origin().erase(Catalog.TYPE, flow);
       var copied = new Edge(edge.producer(), copy, edge.link(), edge.type(), edge.start()).inbox();
@@ -136,7 +136,7 @@ final class Deployments {
     network.delete(
         edge.producer().producer(),
         "/readers/" + reader.at("/copies/0/name").asText(),
-        Stage.SIGNATURE);
+        Stage.SIGNED_AND_FORCED);
   }
 
   private String perRelease(String format) {

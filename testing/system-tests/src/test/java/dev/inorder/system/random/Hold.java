@@ -14,7 +14,7 @@ record Hold(Stage stage, Client service, String path, String farewell) {
     var path = "/readers/backup";
     stage.post(
         producer, path + "/fetch", "{\"consumer\":\"backup\",\"from\":\"beginning\",\"max\":1}");
-    return new Hold(stage, producer, path, Stage.SIGNATURE);
+    return new Hold(stage, producer, path, Stage.SIGNED_AND_FORCED);
   }
 
   /** It holds what is applied from now on. */
@@ -22,10 +22,10 @@ record Hold(Stage stage, Client service, String path, String farewell) {
     var path = "/subscriptions/backup";
     int port = FreePort.find();
     try (var ignored = new Receiver(port, stage.file("refused.log"), _ -> false)) {
-      stage.put(consumer, path, "{" + Receiver.webhook(port) + "}");
+      stage.put(consumer, path, "{\"from\":\"now\"," + Receiver.webhook(port) + "}");
       stage.post(consumer, path + "/pause", Stage.SIGNATURE);
     }
-    return new Hold(stage, consumer, path, "{}");
+    return new Hold(stage, consumer, path, Stage.FORCED);
   }
 
   void release() {

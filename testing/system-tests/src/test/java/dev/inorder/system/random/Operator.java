@@ -55,7 +55,7 @@ final class Operator {
     late.decisions().waive(voidedAt(inbox));
     stage.atRest(() -> takeUntilAccounted(late));
     late.acknowledge();
-    stage.delete(inbox.consumer().get(), path, "{}");
+    stage.delete(inbox.consumer().get(), path, Stage.FORCED);
   }
 
   /**
@@ -91,7 +91,7 @@ final class Operator {
     lost.decisions().risk(inbox.committed().call(), "kind_absent", "deleted_at_consumer", "erased");
     takeUntilAccounted(lost);
     lost.acknowledge();
-    stage.delete(inbox.consumer().get(), path, "{}");
+    stage.delete(inbox.consumer().get(), path, Stage.FORCED);
   }
 
   /** Stands in for the worker of a subscription that has none. */
@@ -123,7 +123,7 @@ final class Operator {
     inbox.origin().book(flow, stage.catalog.newestKind());
     subscriber.awaitHandled(flow, 2);
     stage.applications().forEach(Application::burst);
-    stage.post(consumer, subscriber.path("replay"), Stage.signed("\"force\":true"));
+    stage.post(consumer, subscriber.path("replay"), Stage.SIGNED_AND_FORCED);
     awaitQueued(subscriber);
     subscriber.decisions().replay(inbox.committed().call(), new Range(flow.value(), 1, 2));
     hold.release();
@@ -142,7 +142,7 @@ final class Operator {
     stage
         .await("the subscription is idle")
         .until(() -> consumer.get().get(path), reply -> reply.body().path("idle").asBoolean());
-    stage.post(consumer.get(), subscriber.path("replay"), Stage.signed("\"force\":true"));
+    stage.post(consumer.get(), subscriber.path("replay"), Stage.SIGNED_AND_FORCED);
     awaitCancelled(subscriber, Stage.SIGNATURE);
     stage.post(consumer.get(), path + "/resume", Stage.SIGNATURE);
   }

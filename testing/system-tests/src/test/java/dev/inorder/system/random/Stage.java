@@ -55,6 +55,8 @@ abstract class Stage {
   static final String ALL = "all";
   static final String WEBHOOK = "webhook";
   static final String SIGNATURE = "{\"actor\":\"operator\",\"reason\":\"a test\"}";
+  static final String FORCED = "{\"force\":true}";
+  static final String SIGNED_AND_FORCED = signed("\"force\":true");
 
   static final String RETENTION = "3s";
 
