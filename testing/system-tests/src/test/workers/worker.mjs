@@ -29,7 +29,7 @@ function create(name) {
   const options = { orm, concurrency: 2, batchSize: 100, pollIntervalMs: mode === 'woken' ? 3_600_000 : 100 };
   return new Worker(database, name, options)
     .on('job.noted', insert)
-    .on(['*', 'ledger.@erased'], insertAnd(() => ++calls % 100 === 0 && fail()))
+    .on(['*', 'ledger.@erased'], insertAnd(() => ++calls % 100 === 0 && fail()), { schema: '*' })
     .on('job.poisoned', insertAnd(fail))
     .on('job.committing', insertAnd(db => raw(db, 'COMMIT')))
     .on('job.closing', insertAnd(db => raw(db, 'CLOSE ALL').then(() => raw(db, 'COMMIT'))))

@@ -195,7 +195,7 @@ def create(name):
         body = f"{event.event_id} {event.kind} {event.schema} {event.json}"
         await done(adapter.insert(db, name, event.source, event.flow_id, event.seq, body))
 
-    @on("*", "ledger.@erased")
+    @on("*", "ledger.@erased", schema="*")
     async def sometimes_throw(event, db):
         await insert(event, db)
         if random.randrange(100) == 0:

@@ -1,5 +1,7 @@
 package dev.inorder.system.handlers;
 
+import static dev.inorder.client.Handler.ANY_SCHEMA;
+
 import com.zaxxer.hikari.HikariDataSource;
 import dev.inorder.client.Worker;
 import java.util.Random;
@@ -28,6 +30,7 @@ public final class LibraryWorker {
                   throw new IllegalStateException("a test");
                 }
               })
+          .payloadSchemas("*", ANY_SCHEMA)
           .concurrency(2)
           .start();
     }
