@@ -360,7 +360,7 @@ abstract class Stage {
     try {
       return faults.call();
     } catch (Exception e) {
-      return List.of(e.toString());
+      return List.of(e.getCause() == null ? e.toString() : e + ": " + e.getCause());
     }
   }
 
