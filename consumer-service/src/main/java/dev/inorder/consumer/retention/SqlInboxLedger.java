@@ -3,6 +3,7 @@ package dev.inorder.consumer.retention;
 import dev.inorder.consumer.apply.ApplyEvent;
 import dev.inorder.consumer.apply.SqlApplier;
 import dev.inorder.consumer.store.BaseTable;
+import dev.inorder.consumer.store.DeletedKindTable;
 import dev.inorder.consumer.store.ProjectionTable;
 import dev.inorder.event.Base;
 import dev.inorder.event.FlowId;
@@ -187,6 +188,7 @@ public record SqlInboxLedger(
               .toList());
     }
     BaseTable.put(tx, cuts, clock.instant());
+    DeletedKindTable.add(tx, cuts);
     tx.changeEach(DELETE_EVENTS, ranges);
     erased.forEach(base -> tx.change(KEEP_POSITION, last, base.flowId().value()));
     SqlCuts.deleteArchived(tx, cuts, SEQ_IN_PACKED_STEP);

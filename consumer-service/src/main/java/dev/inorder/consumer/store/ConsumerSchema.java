@@ -37,7 +37,8 @@ public final class ConsumerSchema {
               "sqlite/021-topics.sql",
               "sqlite/022-many-failures.sql",
               "sqlite/023-previous-release.sql",
-              "sqlite/024-backfills.sql"));
+              "sqlite/024-backfills.sql",
+              "sqlite/025-deleted-kinds.sql"));
 
   public static final Schema POSTGRES =
       new Schema(
@@ -73,7 +74,8 @@ public final class ConsumerSchema {
               "postgres/027-confirmed-take.sql",
               "postgres/028-backfills.sql",
               "postgres/029-no-sampled-payloads.sql",
-              "postgres/030-node-without-source.sql"),
+              "postgres/030-node-without-source.sql",
+              "postgres/031-deleted-kinds.sql"),
           List.of(
               "position_raise",
               "position_refresh",

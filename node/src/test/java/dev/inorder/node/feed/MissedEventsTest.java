@@ -85,6 +85,52 @@ class MissedEventsTest extends Network {
 
   @ParameterizedTest
   @MethodSource("dev.inorder.fixtures.Engine#all")
+  void addedKindMissesDeletedEventsOnlyIfOneHadThatKind(Engine engine) throws Exception {
+    var orders = orders(engine);
+    var mail = node(engine, "mail").start(SHORT + upstreams(orders.asUpstream(BEGINNING)));
+    for (var name : List.of("new", "old", "wider")) {
+      subscribe(mail, name, "'kinds':['order.placed'],'from':'beginning'");
+    }
+    subscribe(mail, "widest", "'kinds':['order.placed','order.noted'],'from':'beginning'");
+    orders.append("order.placed", "A", 1);
+    orders.append("order.noted", "A", 2);
+    orders.append("order.placed", "Z", 1);
+    eventually(
+        () -> assertThat(mail.consumer("/projection/A").at("/base/seq").asInt()).isEqualTo(2));
+
+    subscribe(mail, "new", "'kinds':['order.placed','order.refunded'],'from':'beginning'");
+    subscribe(mail, "old", "'kinds':['order.placed','order.noted'],'from':'beginning'");
+    subscribe(mail, "wider", "'kinds':['order.*'],'from':'beginning'");
+    subscribe(mail, "widest", "'kinds':['order.*'],'from':'beginning'");
+
+    orders.append("order.placed", "Z", 2);
+    awaitPassed(mail, 5, 4);
+    awaitMissed(mail, "old deleted_at_consumer A 1-2", "wider deleted_at_consumer A 1-2");
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
+  void addedKindMissesWhatADeletedBaseStoodFor(Engine engine) throws Exception {
+    var orders = deleting(engine);
+    reader(engine, "first", orders, BEGINNING);
+    orders.append("order.noted", "A", 1, 2);
+    orders.append("refund.made", "Z", 1);
+    awaitBase(orders, "A", 2);
+    var mail = node(engine, "mail").start(upstreams(orders.asUpstream(BEGINNING)));
+    subscribe(mail, "refunds", "'kinds':['refund.*'],'from':'beginning'");
+    awaitMissed(mail, "all deleted_at_producer A 1-2");
+    mail.start(SHORT + upstreams(orders.asUpstream(BEGINNING)));
+    eventually(() ->
+        assertThat(mail.inSource("orders", "SELECT kind FROM deleted_kind"))
+            .containsExactly("order.@base"));
+
+    subscribe(mail, "refunds", "'kinds':['refund.*','order.noted'],'from':'beginning'");
+
+    awaitMissed(mail, "all deleted_at_producer A 1-2", "refunds deleted_at_consumer A 1-2");
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.inorder.fixtures.Engine#all")
   void restoredReaderBlocksANewerFlowAndMissesAnErasedOneAndAnAddedKind(Engine engine)
       throws Exception {
     var orders = deleting(engine);
@@ -207,7 +253,7 @@ class MissedEventsTest extends Network {
             : reader(Engine.SQLITE, "mail", orders, BEGINNING);
     subscribe(mail, "s", "'kinds':['order.*']");
     orders.append("refund.made", "A", 1);
-    awaitPassed(mail, 1);
+    awaitPassed(mail, 2, 1);
     var restore = backUpInPlace(mail);
     subscribe(mail, "s", "'kinds':['order.*','refund.*'],'from':'now'");
     eventually(() -> assertThat(mail.inSource("orders", "SELECT at FROM kind_change")).hasSize(3));
@@ -217,7 +263,7 @@ class MissedEventsTest extends Network {
 
     restore.call();
     orders.append("refund.made", "B", 1);
-    awaitPassed(mail, 2);
+    awaitPassed(mail, 2, 2);
     subscribe(mail, "s", "'kinds':['order.*','refund.*'],'from':'now'");
 
     awaitMissed(mail, "s kind_absent B 1-1");
@@ -225,12 +271,12 @@ class MissedEventsTest extends Network {
         assertThat(mail.consumer("/metrics").asText()).contains("inorder_inbox_rollbacks 1.0"));
   }
 
-  private static void awaitPassed(TestNode node, int position) {
+  private static void awaitPassed(TestNode node, int subscriptions, int position) {
     eventually(() ->
         assertThat(
                 node.inSource(
                     "orders", "SELECT 1 FROM subscription_feed WHERE position = " + position))
-            .hasSize(2));
+            .hasSize(subscriptions));
   }
 
   private TestNode deleting(Engine engine) throws Exception {
@@ -265,7 +311,7 @@ class MissedEventsTest extends Network {
                     .path("items")
                     .valueStream()
                     .flatMap(MissedEventsTest::ranges))
-            .containsExactly(expected));
+            .containsExactlyInAnyOrder(expected));
   }
 
   private static Stream<String> ranges(JsonNode incident) {

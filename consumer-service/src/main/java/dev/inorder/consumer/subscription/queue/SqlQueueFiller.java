@@ -3,6 +3,7 @@ package dev.inorder.consumer.subscription.queue;
 import static java.util.function.Predicate.not;
 
 import dev.inorder.consumer.continuity.SqlSubscriptionPast;
+import dev.inorder.consumer.store.DeletedKindTable;
 import dev.inorder.consumer.subscription.definition.Definition;
 import dev.inorder.consumer.subscription.definition.KindPatterns;
 import dev.inorder.consumer.subscription.definition.Miss;
@@ -164,15 +165,19 @@ record SqlQueueFiller(
     tx.lock("deletion");
     var absence = history.absences().getFirst();
     var page = SqlEffectPage.read(tx, absence.after(), absence.last(), 0);
+    boolean isNew = backfilled.contains(absence.kind());
+    // Earlier releases did not note what they deleted, and a kind that returns may have lost that.
+    var deleted = isNew ? DeletedKindTable.all(tx) : List.of("*");
     account(
         page,
         each ->
             SubscriptionGate.reconsider(
                 each,
                 absence.kind(),
+                deleted,
                 history.excusedAt(each.position(), absence, backfilled),
                 // A new kind never wanted a flow that is erased already.
-                backfilled.contains(absence.kind()) ? now : createdAt(each)));
+                isNew ? now : createdAt(each)));
     KindHistoryTable.put(tx, subscription.id(), history.recordedTo(page.last()));
   }
 

@@ -67,16 +67,18 @@ final class SubscriptionGate {
   /**
    * Decides again on what the subscription passed while a kind was absent.
    *
+   * @param deleted the kinds that the events which were deleted here can have had
    * @param had the kinds that it had at that position
    */
-  static Verdict reconsider(Passing passing, String absent, List<String> had, Instant createdAt) {
+  static Verdict reconsider(
+      Passing passing, String absent, List<String> deleted, List<String> had, Instant createdAt) {
     var verdict = decide(passing, List.of(absent), createdAt);
     if (verdict instanceof Queued(var event)) {
       return KindPatterns.covers(had, event.kind)
           ? Excused.ALREADY_ACCOUNTED
           : new Missed(new Miss(Miss.Cause.KIND_ABSENT, event.flow, event.seq, event.seq));
     }
-    return passing instanceof Gone gone && isAccounted(gone, absent, had)
+    return passing instanceof Gone gone && isAccounted(gone, absent, deleted, had)
         ? Excused.ALREADY_ACCOUNTED
         : verdict;
   }
@@ -84,12 +86,17 @@ final class SubscriptionGate {
   /**
    * Whether the subscription has already dealt with these events. If they were deleted here, it has
    * had those of the kinds that it had. If they never arrived, any kind of their type has made the
-   * whole range a miss.
+   * whole range a miss. A base that was deleted here stood for such events.
    */
-  private static boolean isAccounted(Gone gone, String absent, List<String> had) {
-    return gone.range.cause() == Miss.Cause.DELETED_AT_CONSUMER
-        ? KindPatterns.coversAll(had, possibleKinds(gone, List.of(absent)))
-        : !possibleKinds(gone, had).isEmpty();
+  private static boolean isAccounted(
+      Gone gone, String absent, List<String> deleted, List<String> had) {
+    boolean hadType = !possibleKinds(gone, had).isEmpty();
+    if (gone.range.cause() != Miss.Cause.DELETED_AT_CONSUMER) {
+      return hadType;
+    }
+    var wanted = KindPatterns.intersection(deleted, possibleKinds(gone, List.of(absent)));
+    var base = gone.type.map(type -> type + ".").orElse("") + "@base";
+    return KindPatterns.coversAll(had, wanted) && (hadType || !deleted.contains(base));
   }
 
   private static List<String> possibleKinds(Gone gone, List<String> kinds) {
