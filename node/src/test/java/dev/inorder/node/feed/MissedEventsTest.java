@@ -110,23 +110,41 @@ class MissedEventsTest extends Network {
 
   @ParameterizedTest
   @MethodSource("dev.inorder.fixtures.Engine#all")
-  void addedKindMissesWhatADeletedBaseStoodFor(Engine engine) throws Exception {
+  void addedKindMissesWhatABaseStoodForUnlessThatWasMissedAlready(Engine engine) throws Exception {
     var orders = deleting(engine);
     reader(engine, "first", orders, BEGINNING);
     orders.append("order.noted", "A", 1, 2);
     orders.append("refund.made", "Z", 1);
     awaitBase(orders, "A", 2);
     var mail = node(engine, "mail").start(upstreams(orders.asUpstream(BEGINNING)));
+    eventually(() -> assertThat(mail.handled("orders", "Z")).contains("Z-1"));
+    subscribe(mail, "early", "'kinds':['order.placed'],'from':'beginning'");
     subscribe(mail, "refunds", "'kinds':['refund.*'],'from':'beginning'");
-    awaitMissed(mail, "all deleted_at_producer A 1-2");
+    subscribe(mail, "late", "'kinds':['order.placed'],'from':'now'");
+    subscribe(mail, "later", "'kinds':['order.placed'],'from':'now'");
+    awaitPassed(mail, 5, 2);
+    var both = "'kinds':['order.placed','order.noted'],'from':'beginning'";
+
+    subscribe(mail, "late", both);
+    awaitMissed(
+        mail,
+        "all deleted_at_producer A 1-2",
+        "early deleted_at_producer A 1-2",
+        "late deleted_at_producer A 1-2");
+    for (var name : List.of("all", "early", "late")) {
+      at(mail, "subscriptions acknowledge %s --reason=r".formatted(name)).ok();
+    }
     mail.start(SHORT + upstreams(orders.asUpstream(BEGINNING)));
     eventually(() ->
         assertThat(mail.inSource("orders", "SELECT kind FROM deleted_kind"))
             .containsExactly("order.@base"));
+    for (var name : List.of("early", "refunds", "later")) {
+      subscribe(mail, name, both);
+    }
 
-    subscribe(mail, "refunds", "'kinds':['refund.*','order.noted'],'from':'beginning'");
-
-    awaitMissed(mail, "all deleted_at_producer A 1-2", "refunds deleted_at_consumer A 1-2");
+    orders.append("refund.made", "Z", 2);
+    awaitPassed(mail, 5, 3);
+    awaitMissed(mail, "refunds deleted_at_consumer A 1-2", "later deleted_at_consumer A 1-2");
   }
 
   @ParameterizedTest

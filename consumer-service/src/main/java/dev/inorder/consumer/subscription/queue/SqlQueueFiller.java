@@ -176,6 +176,7 @@ record SqlQueueFiller(
                 absence.kind(),
                 deleted,
                 history.excusedAt(each.position(), absence, backfilled),
+                position -> isNew && position <= start ? List.of() : history.at(position),
                 // A new kind never wanted a flow that is erased already.
                 isNew ? now : createdAt(each)));
     KindHistoryTable.put(tx, subscription.id(), history.recordedTo(page.last()));

@@ -5,6 +5,7 @@ import dev.inorder.consumer.subscription.definition.Miss;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 
 /**
  * Decides what becomes of the events that a subscription moves past: each is queued, unwanted,
@@ -68,17 +69,23 @@ final class SubscriptionGate {
    * Decides again on what the subscription passed while a kind was absent.
    *
    * @param deleted the kinds that the events which were deleted here can have had
-   * @param had the kinds that it had at that position
+   * @param had the kinds whose events at that position need no record
+   * @param metWith the kinds with which it has moved past a position
    */
   static Verdict reconsider(
-      Passing passing, String absent, List<String> deleted, List<String> had, Instant createdAt) {
+      Passing passing,
+      String absent,
+      List<String> deleted,
+      List<String> had,
+      LongFunction<List<String>> metWith,
+      Instant createdAt) {
     var verdict = decide(passing, List.of(absent), createdAt);
     if (verdict instanceof Queued(var event)) {
       return KindPatterns.covers(had, event.kind)
           ? Excused.ALREADY_ACCOUNTED
           : new Missed(new Miss(Miss.Cause.KIND_ABSENT, event.flow, event.seq, event.seq));
     }
-    return passing instanceof Gone gone && isAccounted(gone, absent, deleted, had)
+    return passing instanceof Gone gone && isAccounted(gone, absent, deleted, had, metWith)
         ? Excused.ALREADY_ACCOUNTED
         : verdict;
   }
@@ -86,17 +93,22 @@ final class SubscriptionGate {
   /**
    * Whether the subscription has already dealt with these events. If they were deleted here, it has
    * had those of the kinds that it had. If they never arrived, any kind of their type has made the
-   * whole range a miss. A base that was deleted here stood for such events.
+   * whole range a miss. A base that was deleted here stood for such events, and may have been at
+   * any position from the first.
    */
   private static boolean isAccounted(
-      Gone gone, String absent, List<String> deleted, List<String> had) {
-    boolean hadType = !possibleKinds(gone, had).isEmpty();
+      Gone gone,
+      String absent,
+      List<String> deleted,
+      List<String> had,
+      LongFunction<List<String>> metWith) {
     if (gone.range.cause() != Miss.Cause.DELETED_AT_CONSUMER) {
-      return hadType;
+      return !possibleKinds(gone, metWith.apply(gone.position)).isEmpty();
     }
     var wanted = KindPatterns.intersection(deleted, possibleKinds(gone, List.of(absent)));
     var base = gone.type.map(type -> type + ".").orElse("") + "@base";
-    return KindPatterns.coversAll(had, wanted) && (hadType || !deleted.contains(base));
+    return KindPatterns.coversAll(had, wanted)
+        && (!deleted.contains(base) || !possibleKinds(gone, metWith.apply(1)).isEmpty());
   }
 
   private static List<String> possibleKinds(Gone gone, List<String> kinds) {
