@@ -125,6 +125,26 @@ class MigrationRulesTest {
     }
   }
 
+  /** A service whose role does not own its tables must start after the upgrade. */
+  @Test
+  @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
+  void newTablesGetTheGrantsOfTheReleasedOnes() throws Exception {
+    var data = Release.latest().installed(Engine.POSTGRES, folder);
+
+    assertGrantsAreCopied(data.producer(), ProducerSchema.POSTGRES);
+    assertGrantsAreCopied(data.consumer(), ConsumerSchema.POSTGRES);
+  }
+
+  private static void assertGrantsAreCopied(String url, Schema schema) throws SQLException {
+    var name = url.replaceFirst(".*currentSchema=", "");
+    run(url, "GRANT INSERT ON ALL TABLES IN SCHEMA %s TO pg_monitor".formatted(name));
+    try (var database = open(url, schema)) {
+      var sql = "SELECT 1 WHERE has_table_privilege('pg_monitor', CAST(? AS text), 'INSERT')";
+      assertThat(Requirements.tables(schema))
+          .allMatch(table -> database.read(view -> view.exists(sql, table)));
+    }
+  }
+
   private static void assertRunnable(String place, Schema schema) throws SQLException {
     boolean isFile = !place.startsWith("jdbc:");
     var url = isFile ? "jdbc:sqlite:" + place : place;
