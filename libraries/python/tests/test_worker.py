@@ -152,18 +152,18 @@ def test_handler_is_refused_after_subscribe(url, name):
 
 
 def test_serializable_subscribe_succeeds_beside_another_one(url, db, consumer, name, eventually):
-    db.execute("SELECT inbox.subscribe(%s, '{job.a}')", [name])
+    db.execute("SELECT inbox.subscribe(%s, '{unused.a}')", [name])
     worker = inorder.Worker(f"{url}&options=-cdefault_transaction_isolation%3Dserializable", name)
-    worker.on("job.c")(lambda event: None)
+    worker.on("unused.c")(lambda event: None)
 
     with ThreadPoolExecutor() as threads:
         with db.transaction():
-            db.execute("SELECT inbox.subscribe(%s, '{job.b}')", [name])
+            db.execute("SELECT inbox.subscribe(%s, '{unused.b}')", [name])
             subscribing = threads.submit(worker.subscribe)
             eventually(lambda: db.execute(WAITING_FOR_THIS_TRANSACTION).fetchone()[0])
         subscribing.result()
 
-    assert consumer.get(f"/subscriptions/{name}").json()["kinds"] == ["job.a", "job.b", "job.c"]
+    assert consumer.get(f"/subscriptions/{name}").json()["kinds"] == ["unused.a", "unused.b", "unused.c"]
 
 
 def test_handler_can_tell_a_replayed_event_from_a_new_one(worker, append, consumer, name, eventually):

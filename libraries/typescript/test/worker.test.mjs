@@ -93,17 +93,17 @@ test('a serializable subscribe succeeds beside another one', async t => {
   const worker = new Worker({ connectionString: DATABASE_URL, options: '-c default_transaction_isolation=serializable' }, name);
   const waiting = `SELECT FROM pg_locks JOIN pg_locks AS held USING (transactionid)
     WHERE NOT pg_locks.granted AND held.pid = pg_backend_pid()`;
-  await pool.query('SELECT inbox.subscribe($1, $2)', [name, ['job.a']]);
+  await pool.query('SELECT inbox.subscribe($1, $2)', [name, ['unused.a']]);
 
   let subscribing;
   await transaction(pool, async db => {
-    await db.query('SELECT inbox.subscribe($1, $2)', [name, ['job.b']]);
-    subscribing = worker.on('job.c', async () => undefined).subscribe();
+    await db.query('SELECT inbox.subscribe($1, $2)', [name, ['unused.b']]);
+    subscribing = worker.on('unused.c', async () => undefined).subscribe();
     await eventually(async () => (await db.query(waiting)).rowCount > 0);
   });
   await subscribing;
 
-  assert.deepEqual(JSON.parse(await consumer('GET', `/subscriptions/${name}`)).kinds, ['job.a', 'job.b', 'job.c']);
+  assert.deepEqual(JSON.parse(await consumer('GET', `/subscriptions/${name}`)).kinds, ['unused.a', 'unused.b', 'unused.c']);
 });
 
 test('subscribe rejects without a handler or the grant', async t => {

@@ -75,7 +75,7 @@ def test_failure_is_raised_and_rolls_back_and_leaves_the_event_waiting(tester):
 
 def test_delivered_event_has_its_source_version_and_id(tester):
     worker = inorder.Worker(URL, "payments")
-    worker.on("payment.*")(lambda event: None)
+    worker.on("payment.*", schema=[1, 2])(lambda event: None)
     tester.deliver(7, "payment.held")
     tester.deliver(7, "payment.charged", {"cents": 1}, schema=2, event_id="c")
 

@@ -196,6 +196,21 @@ class SubscribeTest extends TakeFixture {
   }
 
   @Test
+  void startingWorkerIsToldOfAFutureKindOnlyIfItsTypeListsEvents() throws SQLException {
+    declare("'mail', '{order.paid,order.refunded,log.anything,invoice.paid}'");
+    var check =
+        "SELECT %s.check_kinds('mail', '{order.paid,order.refunded,log.anything,invoice.paid}')"
+            + " FROM set_config('inorder.worker', 'starting', true)";
+
+    try (var statement = app.createStatement()) {
+      statement.execute(check.formatted(schema));
+
+      assertThat((Throwable) statement.getWarnings()).hasMessageContaining("order.refunded");
+      assertThat((Throwable) statement.getWarnings().getNextWarning()).isNull();
+    }
+  }
+
+  @Test
   void flowTypeWithEmptyMembersOrANulStopsNoWorker() throws SQLException {
     var definition =
         """

@@ -31,8 +31,8 @@ BEGIN
     END;
   END LOOP;
   FOREACH absent IN ARRAY ARRAY(SELECT DISTINCT kind FROM unnest(named) AS kind WHERE current_setting('inorder.worker', true) = 'starting'
-    AND split_part(kind, '.', 1) || '.*' = ANY (known) AND NOT EXISTS (SELECT FROM unnest(known) AS other WHERE subscription_covers(ARRAY[kind], other))
-    AND cardinality(ARRAY(SELECT 1 FROM unnest(known) AS other WHERE starts_with(other, split_part(kind, '.', 1) || '.'))) > 2)
+    AND NOT EXISTS (SELECT FROM unnest(known) AS other WHERE subscription_covers(ARRAY[kind], other))
+    AND split_part(kind, '.', 1) IN (SELECT split_part(other, '.', 1) FROM unnest(known) AS other WHERE other !~ '[*@]'))
   LOOP
     RAISE WARNING 'a handler names the kind %, which its flow type does not list yet', absent;
   END LOOP;
