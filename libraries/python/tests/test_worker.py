@@ -241,7 +241,7 @@ def test_stored_error_has_its_stack_trace_below_the_first_line(worker, append, n
 
 
 def test_wildcard_handler_does_not_get_an_erasure(worker, append, db, name, consumer, fails_with):
-    consumer.put(f"/subscriptions/{name}", json={"kinds": ["job.@erased"]}).raise_for_status()
+    consumer.put(f"/subscriptions/{name}", json={"kinds": ["job.@erased"], "from": "now"}).raise_for_status()
     worker.on("*", "job.*")(lambda event: None)
     append("a")
     db.execute("SELECT outbox.erase(%s)", [name])

@@ -172,7 +172,7 @@ test('the worker subscribes again after its idle connections were replaced', asy
 
 test('a wildcard handler does not get an erasure', async t => {
   const { name, worker, add, runUntil, failed } = setUp(t);
-  await consumer('PUT', `/subscriptions/${name}`, { kinds: ['job.@erased'] });
+  await consumer('PUT', `/subscriptions/${name}`, { kinds: ['job.@erased'], from: 'now' });
   worker.on(['*', 'job.*'], async () => undefined);
   await add('a');
   await pool.query('SELECT outbox.erase($1)', [name]);
