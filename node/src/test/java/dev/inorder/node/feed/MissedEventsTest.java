@@ -106,6 +106,22 @@ class MissedEventsTest extends Network {
     orders.append("order.placed", "Z", 2);
     awaitPassed(mail, 5, 4);
     awaitMissed(mail, "old deleted_at_consumer A 1-2", "wider deleted_at_consumer A 1-2");
+
+    // Beyond the limit of noted kinds, any kind may have been deleted.
+    mail.inSource(
+        "orders",
+        """
+        WITH RECURSIVE counted (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM counted WHERE n < 999)
+        INSERT INTO deleted_kind SELECT 'other.k' || n FROM counted RETURNING kind\
+        """);
+    subscribe(mail, "new", "'kinds':['order.placed','order.lost'],'from':'beginning'");
+    eventually(() ->
+        assertThat(
+                mail.consumer("/missed")
+                    .path("items")
+                    .valueStream()
+                    .flatMap(MissedEventsTest::ranges))
+            .contains("new deleted_at_consumer A 1-2"));
   }
 
   @ParameterizedTest

@@ -197,13 +197,13 @@ class SubscribeTest extends TakeFixture {
 
   @Test
   void startingWorkerIsToldOfAFutureKindOnlyIfItsTypeListsEvents() throws SQLException {
-    declare("'mail', '{order.paid,order.refunded,log.anything,invoice.paid}'");
-    var check =
-        "SELECT %s.check_kinds('mail', '{order.paid,order.refunded,log.anything,invoice.paid}')"
-            + " FROM set_config('inorder.worker', 'starting', true)";
+    var arguments = "'mail', '{order.paid,order.refunded,log.anything,invoice.paid}'";
+    declare(arguments);
 
     try (var statement = app.createStatement()) {
-      statement.execute(check.formatted(schema));
+      statement.execute(
+          "SELECT %s.check_kinds(%s) FROM set_config('inorder.worker', 'starting', true)"
+              .formatted(schema, arguments));
 
       assertThat((Throwable) statement.getWarnings()).hasMessageContaining("order.refunded");
       assertThat((Throwable) statement.getWarnings().getNextWarning()).isNull();
