@@ -105,7 +105,7 @@ class MissedEventsTest extends Network {
 
     orders.append("order.placed", "Z", 2);
     awaitPassed(mail, 5, 4);
-    awaitMissed(mail, "old deleted_at_consumer A 1-2", "wider deleted_at_consumer A 1-2");
+    awaitMissedInAnyOrder(mail, "old deleted_at_consumer A 1-2", "wider deleted_at_consumer A 1-2");
 
     // Beyond the limit of noted kinds, any kind may have been deleted.
     mail.inSource(
@@ -115,13 +115,7 @@ class MissedEventsTest extends Network {
         INSERT INTO deleted_kind SELECT 'other.k' || n FROM counted RETURNING kind\
         """);
     subscribe(mail, "new", "'kinds':['order.placed','order.lost'],'from':'beginning'");
-    eventually(() ->
-        assertThat(
-                mail.consumer("/missed")
-                    .path("items")
-                    .valueStream()
-                    .flatMap(MissedEventsTest::ranges))
-            .contains("new deleted_at_consumer A 1-2"));
+    eventually(() -> assertThat(missed(mail)).contains("new deleted_at_consumer A 1-2"));
   }
 
   @ParameterizedTest
@@ -142,7 +136,7 @@ class MissedEventsTest extends Network {
     var both = "'kinds':['order.placed','order.noted'],'from':'beginning'";
 
     subscribe(mail, "late", both);
-    awaitMissed(
+    awaitMissedInAnyOrder(
         mail,
         "all deleted_at_producer A 1-2",
         "early deleted_at_producer A 1-2",
@@ -160,7 +154,8 @@ class MissedEventsTest extends Network {
 
     orders.append("refund.made", "Z", 2);
     awaitPassed(mail, 5, 3);
-    awaitMissed(mail, "refunds deleted_at_consumer A 1-2", "later deleted_at_consumer A 1-2");
+    awaitMissedInAnyOrder(
+        mail, "refunds deleted_at_consumer A 1-2", "later deleted_at_consumer A 1-2");
   }
 
   @ParameterizedTest
@@ -339,13 +334,16 @@ class MissedEventsTest extends Network {
   }
 
   private static void awaitMissed(TestNode node, String... expected) {
-    eventually(() ->
-        assertThat(
-                node.consumer("/missed")
-                    .path("items")
-                    .valueStream()
-                    .flatMap(MissedEventsTest::ranges))
-            .containsExactlyInAnyOrder(expected));
+    eventually(() -> assertThat(missed(node)).containsExactly(expected));
+  }
+
+  /** Subscriptions that change together record their misses in any order. */
+  private static void awaitMissedInAnyOrder(TestNode node, String... expected) {
+    eventually(() -> assertThat(missed(node)).containsExactlyInAnyOrder(expected));
+  }
+
+  private static Stream<String> missed(TestNode node) {
+    return node.consumer("/missed").path("items").valueStream().flatMap(MissedEventsTest::ranges);
   }
 
   private static Stream<String> ranges(JsonNode incident) {
