@@ -889,6 +889,9 @@
                     <exclude>dev.inorder.*.internal</exclude>
                     <!-- It served only consumers that knew no timeouts. -->
                     <exclude>dev.inorder.types.FlowType#withoutTimeouts()</exclude>
+                    <!-- They return only a stored event now, and throw otherwise. -->
+                    <exclude>dev.inorder.client.ProducerClient#advance(dev.inorder.client.NewEvent)</exclude>
+                    <exclude>dev.inorder.client.ProducerClient#advance(dev.inorder.client.NewEvent,dev.inorder.client.Stage)</exclude>
                     <!-- These records have gained a component. -->
                     <exclude>dev.inorder.client.Webhook#Webhook(java.lang.String,dev.inorder.client.ReceivedEvent,java.lang.String,long)</exclude>
                     <exclude>dev.inorder.event.Json$Members#Json$Members(java.util.Map,java.util.Set,int)</exclude>

@@ -1,7 +1,6 @@
 import asyncio
 import contextlib
 import threading
-from types import SimpleNamespace
 
 import asyncpg
 import psycopg_pool
@@ -54,10 +53,8 @@ def test_fastapi_shares_its_pool_with_the_worker_in_each_lifespan(url, name, row
     assert (rows(), warnings()) == ([*range(-20, 0), *range(1, 21)], [])
 
 
-@pytest.mark.parametrize(("pre_ping", "is_async"), [(False, True), (True, True), (False, False)])
-def test_plain_worker_leaves_fastapis_pool_intact_and_names_async_worker(
-    url, name, rows, fails_with, pre_ping, is_async
-):
+@pytest.mark.parametrize("pre_ping", [False, True])
+def test_plain_worker_leaves_fastapis_pool_intact_and_names_async_worker(url, name, rows, fails_with, pre_ping):
     sessions = async_sessionmaker(create_async_engine(with_asyncpg(url), pool_pre_ping=pre_ping))
     worker = inorder.Worker(url, name)
 
@@ -65,7 +62,9 @@ def test_plain_worker_leaves_fastapis_pool_intact_and_names_async_worker(
         async with sessions.begin() as session:
             await session.execute(text("SELECT 1"))
 
-    worker.on(f"job.{name}.a")(bill if is_async else lambda event: asyncio.run(bill(event)))
+    with pytest.raises(TypeError, match="AsyncWorker"):
+        worker.on(f"job.{name}.a")(bill)
+    worker.on(f"job.{name}.a")(lambda event: asyncio.run(bill(event)))
 
     @contextlib.asynccontextmanager
     async def running():
@@ -74,7 +73,7 @@ def test_plain_worker_leaves_fastapis_pool_intact_and_names_async_worker(
 
     with shop(name, sessions, running) as client:
         client.post("/orders/1").raise_for_status()
-        assert fails_with("AsyncWorker")
+        assert fails_with("different loop" if pre_ping else "AsyncWorker")  # No event precedes the pool's ping.
         for number in range(2, 21):
             client.post(f"/orders/{number}").raise_for_status()
     assert rows() == [*range(1, 21)]
@@ -83,28 +82,15 @@ def test_plain_worker_leaves_fastapis_pool_intact_and_names_async_worker(
 def test_plain_workers_handler_can_use_an_engine_that_no_other_loop_uses(url, name, append, eventually):
     engine, worker, seen = create_async_engine(with_asyncpg(url)), inorder.Worker(url, name), []
 
-    @worker.on(f"job.{name}.a")
     async def read(event):
         async with engine.connect() as connection:
             seen.append(await connection.scalar(text(f"SELECT {event.attempt}")))
 
+    worker.on(f"job.{name}.a")(lambda event: asyncio.run(read(event)))
     append("a")
     append("a")
     with worker:
         assert eventually(lambda: len(seen) == 2 and seen) == [1, 1]
-
-
-def test_plain_worker_names_async_worker_if_a_handler_uses_the_loops_asyncpg_pool(url, name, append, fails_with):
-    async def main():
-        async with asyncpg.create_pool(url, min_size=1, max_size=1) as pool:
-            worker = inorder.Worker(url, name)
-            worker.on(f"job.{name}.a")(lambda event: pool.execute("SELECT 1"))
-            with worker:
-                assert await asyncio.to_thread(fails_with, "AsyncWorker")
-            return await pool.fetchval("SELECT 2")
-
-    append("a")
-    assert asyncio.run(main()) == 2
 
 
 def test_plain_worker_names_async_worker_if_connect_is_asynchronous(url, name, eventually):
@@ -161,34 +147,6 @@ async def awaits_a_cancelled_task(event):
     await task
 
 
-async def leaves_a_task(event, db):
-    async def later():
-        await db.execute(text("SELECT 1"))
-        raise ValueError("the task ran")
-
-    asyncio.create_task(later())
-
-
-async def fail_with(db):
-    await db.execute(text("SELECT 1"))
-    raise ValueError("the task ran")
-
-
-async def leaves_a_task_that_has_failed(event, db):
-    await asyncio.wait([asyncio.create_task(fail_with(db))])
-
-
-async def leaves_a_task_with_a_timeout(event, db):
-    asyncio.create_task(asyncio.wait_for(fail_with(db), 60))
-
-
-async def leaves_a_task_of_a_decorated_method(event, db):
-    async def decorated(*arguments):
-        await fail_with(arguments[0].repository.session)
-
-    asyncio.create_task(decorated(SimpleNamespace(repository=SimpleNamespace(session=db))))
-
-
 @pytest.mark.parametrize(
     ("handler", "message"),
     [
@@ -196,10 +154,6 @@ async def leaves_a_task_of_a_decorated_method(event, db):
         (rolls_back, "closed transaction"),
         (exits, "SystemExit: a test"),
         (awaits_a_cancelled_task, "CancelledError"),
-        (leaves_a_task, "the task ran"),
-        (leaves_a_task_that_has_failed, "the task ran"),
-        (leaves_a_task_with_a_timeout, "the task ran"),
-        (leaves_a_task_of_a_decorated_method, "the task ran"),
     ],
 )
 def test_event_fails_unless_its_handler_finishes_in_the_transaction(url, name, append, fails_with, handler, message):
@@ -209,8 +163,9 @@ def test_event_fails_unless_its_handler_finishes_in_the_transaction(url, name, a
     assert run(worker, lambda: fails_with(message))
 
 
-def test_failed_handlers_task_cannot_write_in_the_next_transaction(url, name, append, rows, eventually):
-    worker, retrying, kept = inorder.AsyncWorker(url, name), asyncio.Event(), []
+@pytest.mark.parametrize("driver", ["psycopg", "asyncpg"])
+def test_failed_handlers_task_cannot_write_in_the_next_transaction(url, name, append, rows, eventually, driver):
+    worker, retrying, kept = inorder.AsyncWorker(url.replace(":", f"+{driver}:", 1), name), asyncio.Event(), []
 
     @worker.on(f"job.{name}.a")
     async def handle(event, db):
@@ -264,27 +219,6 @@ def test_cancelled_run_lets_the_running_transaction_commit(url, name, append, ro
     assert (asyncio.run(main()), rows()) == ((True, 1), [1])
 
 
-def test_applications_task_factory_still_creates_the_tasks(url, name, append, eventually):
-    worker, created, seen = inorder.AsyncWorker(url, name), [], []
-
-    def create_task(loop, coroutine, **options):
-        created.append(asyncio.Task(coroutine, loop=loop, **options))
-        return created[-1]
-
-    @worker.on(f"job.{name}.a")
-    async def handle(event):
-        is_recognised = asyncio.get_running_loop().get_task_factory().__code__ is create_task.__code__  # as by anyio
-        seen.append(is_recognised and asyncio.create_task(asyncio.sleep(0)) in created)
-
-    async def main():
-        asyncio.get_running_loop().set_task_factory(create_task)
-        async with worker:
-            return await asyncio.to_thread(eventually, lambda: seen)
-
-    append("a")
-    assert asyncio.run(main()) == [True]
-
-
 def test_handler_that_catches_its_cancellation_does_not_commit(url, db, name, append):
     worker, started = inorder.AsyncWorker(url, name, shutdown_timeout=0.1), threading.Event()
 
@@ -307,13 +241,55 @@ def test_plain_workers_handler_can_send_its_work_to_the_applications_loop(url, n
             loop = asyncio.get_running_loop()
 
             @worker.on(f"job.{name}.a")
-            async def read(event):
-                seen.append(
-                    await asyncio.wrap_future(asyncio.run_coroutine_threadsafe(pool.fetchval("SELECT 1"), loop))
-                )
+            def read(event):
+                seen.append(asyncio.run_coroutine_threadsafe(pool.fetchval("SELECT 1"), loop).result())
 
             with worker:
                 return await asyncio.to_thread(eventually, lambda: seen)
 
     append("a")
     assert asyncio.run(main()) == [1]
+
+
+def test_plain_worker_fails_a_coroutine_that_a_function_returns_and_leaves_the_pool(url, name, append, fails_with):
+    async def main():
+        async with asyncpg.create_pool(url, min_size=1, max_size=1) as pool:
+            worker = inorder.Worker(url, name)
+            worker.on(f"job.{name}.a")(lambda event: pool.execute("SELECT 1"))
+            with worker:
+                assert await asyncio.to_thread(fails_with, "AsyncWorker")
+            return await pool.fetchval("SELECT 2")
+
+    append("a")
+    assert asyncio.run(main()) == 2
+
+
+def test_start_opens_one_connection_for_each_transaction_and_two_more(url, name, append, monkeypatch, eventually):
+    worker, seen, opened = inorder.AsyncWorker(with_asyncpg(url), name, concurrency=40), [], []
+    connect = asyncpg.connect
+    monkeypatch.setattr(asyncpg, "connect", lambda *values, **options: opened.append(1) or connect(*values, **options))
+
+    @worker.on(f"job.{name}.a")
+    async def handle(event):
+        seen.append(event.seq)
+
+    append("a")
+    assert run(worker, lambda: eventually(lambda: seen)) == [1]
+    assert len(opened) <= 42
+
+
+def test_handler_that_waits_for_the_pool_that_the_worker_has_used_up_fails(url, name, append, fails_with):
+    async def main():
+        async with asyncpg.create_pool(url, min_size=1, max_size=1) as pool:
+            worker = inorder.AsyncWorker(url, name, connect=pool.acquire, time_limit=0.2)
+
+            @worker.on(f"job.{name}.a")
+            async def handle(event):
+                await pool.fetchval("SELECT 1")
+
+            async with worker:
+                assert await asyncio.to_thread(fails_with, "time_limit of 0.2 s")
+                assert worker.outage is None
+
+    append("a")
+    asyncio.run(main())

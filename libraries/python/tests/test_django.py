@@ -4,7 +4,6 @@ import contextvars
 import importlib
 import os
 import sys
-import threading
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
@@ -20,6 +19,7 @@ from django.http import HttpResponse
 from django.test import Client, TestCase, override_settings
 from django.test.utils import setup_test_environment, teardown_test_environment
 from django.urls import path
+from django.utils import translation
 from test_lost_sessions import proxy  # noqa: F401
 from test_webhooks import SECRET, signed
 
@@ -173,18 +173,6 @@ def test_handler_that_ends_the_transaction_fails(name, append, fails_with, mista
         assert fails_with(message)
 
 
-def test_unawaited_orm_write_fails_the_event(name, append, objects, fails_with):
-    worker = inorder.django.Worker(name)
-
-    @worker.on(f"job.{name}.a")
-    async def handle(event):
-        objects.acreate(value=1)
-
-    append("a")
-    with pytest.warns(RuntimeWarning, match="never awaited"), worker:
-        assert fails_with("acreate() without await")
-
-
 def test_failed_hook_is_logged_and_later_hooks_run(name, append, eventually, caplog):
     worker, hooks = inorder.django.Worker(name), []
 
@@ -199,34 +187,14 @@ def test_failed_hook_is_logged_and_later_hooks_run(name, append, eventually, cap
     assert "on_commit hook of seq 1" in caplog.text
 
 
-@pytest.mark.parametrize(
-    "write",
-    [
-        lambda objects, value: objects.using("pooled").create(value=value),
-        lambda objects, value: asyncio.to_thread(objects.create, value=value),
-        lambda objects, value: threading.Timer(0.05, lambda: objects.create(value=value) and connection.close()).start(),
-    ],
-)
-def test_write_on_another_alias_or_thread_gets_one_warning(name, append, objects, rows, eventually, warnings, write):
-    worker = inorder.django.Worker(name)
-    worker.on(f"job.{name}.a")(lambda event: write(objects, event.seq))
-    append("a")
-    append("a")
-    with worker:
-        eventually(lambda: rows() == [1, 2])
-    [warning] = warnings()
-    assert "Django's alias 'default'" in warning
-
-
-@pytest.mark.parametrize("use", [lambda objects: objects.create(value=1), lambda _: transaction.on_commit(print)])
-def test_plain_worker_allows_orm_reads_but_refuses_writes_and_hooks(url, name, append, objects, rows, fails_with, use):
+def test_plain_worker_allows_orm_reads_but_refuses_writes(url, name, append, objects, rows, fails_with):
     worker = inorder.Worker(url, name)
     worker.on(f"job.{name}.a")(lambda event, db: db.execute(f"INSERT INTO {name} VALUES ({objects.count()})"))
 
     @worker.on(f"job.{name}.b")
     def write(event):
         with contextlib.suppress(RuntimeError):
-            use(objects)
+            objects.create(value=1)
 
     append("a")
     append("b")
@@ -245,7 +213,7 @@ def test_worker_follows_the_settings_at_its_start_and_recovers_from_lost_session
     monkeypatch,
     caplog,
 ):
-    worker = inorder.django.Worker(name)
+    worker = inorder.django.Worker(name, time_limit=2)
 
     @worker.on(f"job.{name}.a")
     def handle(event):
@@ -257,7 +225,7 @@ def test_worker_follows_the_settings_at_its_start_and_recovers_from_lost_session
     append("a")
     with worker:
         assert eventually(rows) == [2]
-    assert "a proxy may have lost its session" in caplog.text
+    assert "has lost its session" in caplog.text
 
 
 def test_command_runs_the_workers_of_the_installed_apps(name, append, tmp_path, monkeypatch):
@@ -302,28 +270,6 @@ def test_subscription_has_the_kinds_of_all_installed_apps(name, consumer, eventu
     assert sorted(consumer.get(f"/subscriptions/{name}").json()["kinds"]) == ["job.refund", "job.shop"]
 
 
-@pytest.mark.parametrize("use", [lambda db: db.cursor(), lambda db: inorder.append(db, "A", "job.a")])
-def test_late_use_of_db_on_another_thread_stops_the_handler_of_the_command(name, append, eventually, fails_with, use):
-    worker, handled = inorder.django.Worker(name), []
-    worker.on(f"job.{name}.a")(lambda event, db: transaction.on_commit(lambda: handled.append(db)))
-
-    def use_late():
-        try:
-            with contextlib.suppress(Exception):
-                use(eventually(lambda: handled)[0])
-            assert worker.outage
-            append("a")
-            return fails_with("is stopped")
-        finally:
-            worker.stop()
-
-    append("a")
-    with ThreadPoolExecutor() as threads:
-        failed = threads.submit(use_late)
-        call_command("inorder_worker")
-    assert failed.result() and len(handled) == 1
-
-
 @pytest.fixture
 def shared():
     """Django's connection of this thread, which other threads may use too."""
@@ -331,23 +277,6 @@ def shared():
     db.inc_thread_sharing()
     yield db
     db.dec_thread_sharing()
-
-
-@pytest.mark.parametrize("has_cursor", [False, True])
-def test_late_write_on_a_shared_connection_stops_the_handler(name, rows, shared, has_cursor):
-    webhooks, handled = inorder.django.Webhooks(name, secrets=SECRET), threading.Event()
-
-    @webhooks.on("job.*")
-    def handle(event, db):
-        cursor, sql = db.cursor(), f"INSERT INTO {name} VALUES (1)"
-        threads.submit(handled.wait).add_done_callback(lambda _: (cursor if has_cursor else db.cursor()).execute(sql))
-
-    with ThreadPoolExecutor() as threads:
-        try:
-            webhooks.receive(*signed(1))
-        finally:
-            handled.set()
-    assert rows() == [] and "seq 1 of flow 'A'" in str(webhooks.outage)
 
 
 def test_handler_hook_and_application_may_share_the_connection_with_threads(name, rows, shared):
@@ -420,15 +349,12 @@ def test_single_transaction_works_inside_a_tests_atomic(name, objects):
         assert objects.count() == 1
 
 
-@pytest.mark.parametrize("use", [lambda objects: objects.create(value=1), lambda _: transaction.on_commit(print)])
-def test_async_worker_refuses_writes_and_hooks_on_an_earlier_connection(
-    url, name, append, objects, rows, fails_with, use
-):
+def test_async_worker_refuses_writes_on_an_earlier_connection(url, name, append, objects, rows, fails_with):
     worker = inorder.AsyncWorker(url, name)
 
     @worker.on(f"job.{name}.a")
     async def write(event):
-        await sync_to_async(use)(objects)
+        await objects.acreate(value=1)
 
     async def main():
         await objects.acount()
@@ -461,3 +387,49 @@ def test_appends_fail_in_a_test_case_as_they_would_in_production(name, objects, 
         connection.close()  # as the runner does for the test database
         result = unittest.TestSuite([Case()]).run(unittest.TestResult())
     assert (result.testsRun, result.errors, result.failures) == (1, [], [])
+
+
+@pytest.mark.parametrize("place", ["alias", "thread"])
+def test_write_on_another_alias_or_thread_is_refused(name, append, objects, rows, fails_with, place):
+    worker = inorder.django.Worker(name)
+
+    @worker.on(f"job.{name}.a")
+    async def handle(event):
+        create = objects.using("pooled").create if place == "alias" else objects.create
+        await sync_to_async(create, thread_sensitive=place == "alias")(value=1)
+
+    append("a")
+    with worker:
+        assert fails_with("Django's alias 'default'")
+    assert rows() == []
+
+
+def test_append_inside_a_block_of_another_alias_must_name_its_alias(name, objects, rows):
+    def view(request):
+        with contextlib.suppress(RuntimeError), transaction.atomic("pooled"):
+            objects.using("pooled").create(value=1)
+            inorder.django.append(name, "job.a")
+        return HttpResponse()
+
+    with pytest.raises(DatabaseError, match="cannot commit"):
+        post(view)
+    assert (rows(), inorder.django.read_flow(name, "job").seq) == ([], 0)
+    with transaction.atomic("pooled"), transaction.atomic():
+        assert inorder.django.append(name, "job.a", using="default") == 1
+    connections["pooled"].close()
+
+
+def test_next_event_starts_as_clean_as_a_request(name, append, eventually):
+    worker, seen = inorder.django.Worker(name), []
+
+    @worker.on(f"job.{name}.a")
+    def handle(event, db):
+        seen.append((translation.get_language(), len(db.queries)))
+        translation.activate("de")
+        db.cursor().execute("SELECT 1")
+
+    append("a")
+    append("a")
+    with override_settings(DEBUG=True), worker:
+        eventually(lambda: len(seen) == 2)
+    assert seen[0] == seen[1]

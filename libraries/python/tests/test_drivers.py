@@ -186,25 +186,7 @@ def test_append_and_read_work_in_the_callers_pipeline(url, db, name):
         assert (inorder.append(db, name, f"job.{name}.b"), inorder.read_flow(db, name, "job").seq) == (2, 2)
 
 
-@pytest.mark.parametrize("end", ["commit", "rollback", "raise", "nothing"])
-def test_session_that_is_closed_with_an_uncommitted_append_warns_once(url, name, warnings, end):
-    for _ in range(2):
-        with contextlib.suppress(ZeroDivisionError), orm.Session(engine(url, "psycopg")) as session:
-            session.commit()
-            inorder.append(session, name, f"job.{name}")
-            {"commit": session.commit, "rollback": session.rollback, "raise": lambda: 1 / 0, "nothing": int}[end]()
-
-    assert ["Append before the commit" in each for each in warnings()] == ([True] if end == "nothing" else [])
-
-
-def test_connection_that_is_closed_with_an_uncommitted_append_warns(url, name, warnings):
-    with engine(url, "psycopg").connect() as connection:
-        inorder.append(connection, name, f"job.{name}")
-
-    assert "closed without a commit" in warnings()[0]
-
-
-def test_session_that_is_closed_on_purpose_gets_no_warning(url, name, rows, warnings):
+def test_session_that_is_closed_on_purpose_does_not_raise(url, name, rows, warnings):
     class Base(orm.DeclarativeBase):
         pass
 
@@ -219,6 +201,7 @@ def test_session_that_is_closed_on_purpose_gets_no_warning(url, name, rows, warn
         inorder.append(session, name, f"job.{name}")
         savepoint.rollback()
     with orm.Session(engine(url, "psycopg")) as session:
+        session.commit()
         session.add(row := Row(value=1))
         session.flush()
         inorder.append(session, name, f"job.{name}", {"value": row.value})
@@ -226,15 +209,52 @@ def test_session_that_is_closed_on_purpose_gets_no_warning(url, name, rows, warn
     assert (rows(), warnings()) == ([], [])
 
 
-def test_async_session_that_is_closed_with_an_uncommitted_append_warns(url, name, warnings):
-    async def run():
-        async with alchemy.AsyncSession(engine(url, "asyncpg", alchemy.create_async_engine)) as session:
-            await inorder.append_async(session, name, f"job.{name}")
-
-    asyncio.run(run())
-    assert "closed without a commit" in warnings()[0]
-
-
 def test_session_on_sqlite_is_refused():
     with orm.Session(sqlalchemy.create_engine("sqlite://")) as session, pytest.raises(TypeError, match="is sqlite"):
         inorder.append(session, "A", "job.a")
+
+
+@pytest.mark.parametrize("end", ["commit", "rollback", "raise", "nothing"])
+def test_session_that_drops_an_append_after_its_commit_raises(url, name, end):
+    expected = pytest.raises(RuntimeError, match="Append before the commit")
+    with (
+        expected if end == "nothing" else contextlib.suppress(ZeroDivisionError),
+        orm.Session(engine(url, "psycopg")) as session,
+    ):
+        session.commit()
+        inorder.append(session, name, f"job.{name}")
+        {"commit": session.commit, "rollback": session.rollback, "raise": lambda: 1 / 0, "nothing": int}[end]()
+
+
+def test_async_session_that_drops_an_append_after_its_commit_raises(url, name):
+    async def run():
+        async with alchemy.AsyncSession(engine(url, "asyncpg", alchemy.create_async_engine)) as session:
+            await session.commit()
+            await inorder.append_async(session, name, f"job.{name}")
+
+    with pytest.raises(RuntimeError, match="closed without a commit"):
+        asyncio.run(run())
+
+
+def nested(depth):
+    payload = {}
+    for _ in range(depth):
+        payload = {"a": payload}
+    return payload
+
+
+@pytest.mark.parametrize(
+    ("flow", "payload", "options"),
+    [("order:None", {}, {}), ("A", nested(5000), {}), ("A", '{"a":' * 5000 + "}" * 5000, {}), ("A", {}, {"typo": 1})],
+    ids=["missing ID", "deep payload", "deep text", "unknown option"],
+)
+def test_every_caught_failure_of_an_append_fails_the_commit(in_transaction, name, rows, flow, payload, options):
+    @in_transaction
+    async def _(transaction):
+        await transaction.execute(f"INSERT INTO {name} VALUES (1)")
+        with pytest.raises(TypeError if options else inorder.InvalidRequest):
+            await transaction.call("append", flow, "job.a", payload, **options)
+        with pytest.raises(Exception, match="cannot commit"):
+            await transaction.end("commit")
+
+    assert rows() == []

@@ -5,10 +5,8 @@ import contextlib
 import socket
 import threading
 import time
-from types import SimpleNamespace
 
 import psycopg
-import psycopg2
 import pytest
 import sqlalchemy
 from sqlalchemy.ext.asyncio import create_async_engine
@@ -63,8 +61,10 @@ class Proxy:
 
 @pytest.fixture
 def proxy(url, monkeypatch):
-    for limit in ("_watchdog.PROBE_INTERVAL", "_base_worker.PROBE_INTERVAL"):
-        monkeypatch.setattr(f"inorder.{limit}", 0.2)
+    monkeypatch.setattr("inorder._base_worker._LISTEN_INTERVAL", 0.2)
+    monkeypatch.setattr("inorder._base_worker._SUBSCRIBE_TIMEOUT", 2)
+    for module in ("_watchdog", "_base_worker"):
+        monkeypatch.setattr(f"inorder.{module}.RESPONSE_TIMEOUT", 2)
     with contextlib.closing(Proxy(url)) as proxy:
         yield proxy
 
@@ -114,7 +114,7 @@ def test_worker_recovers_while_idle_and_in_a_handler(proxy, name, append, rows, 
             proxy.lose_sessions()  # The server keeps the flow locked.
             yield "SELECT 1"
 
-    with running(library, proxy.url, name, script):
+    with running(library, proxy.url, name, script, time_limit=2):
         append("a")
         eventually(rows)
         proxy.lose_sessions(server_notices=True)
@@ -140,7 +140,6 @@ def test_worker_listens_again(proxy, db, name, append, rows, eventually, library
 
 @pytest.mark.parametrize("library", LIBRARIES)
 def test_worker_recovers_in_the_middle_of_a_statement(proxy, name, append, rows, eventually, library):
-    """asyncpg prepares a statement in a round trip of its own, after which the session is active."""
     proxy.lose_after = b"take_with_context"
     with running(library, proxy.url, name, lambda event: [f"INSERT INTO {name} VALUES (1)"]):
         append("a")
@@ -148,10 +147,7 @@ def test_worker_recovers_in_the_middle_of_a_statement(proxy, name, append, rows,
     assert proxy.lose_after is None
 
 
-def test_worker_replaces_a_thread_whose_pool_checks_a_lost_connection(
-    proxy, name, append, rows, eventually, monkeypatch
-):
-    monkeypatch.setattr("inorder._watchdog.CONNECT_TIMEOUT", 2)
+def test_worker_replaces_a_thread_whose_pool_checks_a_lost_connection(proxy, name, append, rows, eventually):
     script = lambda event: [f"INSERT INTO {name} VALUES ({event.seq})"]
     with running("Pinging psycopg", proxy.url, name, script, shutdown_timeout=0.1):
         append("a")
@@ -177,21 +173,6 @@ def test_slow_statement_and_slow_handler_are_left_alone(proxy, name, append, row
     assert caplog.text == ""
 
 
-def test_slow_reader_of_a_copy_is_left_alone(proxy, name, append, rows, eventually, caplog):
-    worker = inorder.Worker(proxy.url, name, connect=lambda: contextlib.closing(psycopg2.connect(proxy.url)))
-
-    @worker.on(f"job.{name}.a")
-    def handle(event, db):
-        file = SimpleNamespace(write=lambda _: time.sleep(4 if event.attempt == 1 else 0))
-        db.cursor().copy_expert("COPY (SELECT 1) TO STDOUT", file)
-        db.cursor().execute(f"INSERT INTO {name} VALUES ({event.attempt})")
-
-    append("a")
-    with worker:
-        assert eventually(rows) == [1]
-    assert caplog.text == ""
-
-
 @pytest.mark.parametrize("driver", ["blocking", "psycopg", "asyncpg"])
 def test_subscribe_gives_up_on_a_lost_session(proxy, name, monkeypatch, driver):
     async def handle(event):
@@ -202,7 +183,7 @@ def test_subscribe_gives_up_on_a_lost_session(proxy, name, monkeypatch, driver):
     is_blocking = driver == "blocking"
     url = proxy.url.replace(":", f"+{driver}:", 1)
     worker = inorder.Worker(url, name) if is_blocking else inorder.AsyncWorker(url, name)
-    worker.on(f"job.{name}.a")(handle)
+    worker.on(f"job.{name}.a")((lambda event: None) if is_blocking else handle)
 
     with pytest.raises(TimeoutError, match="subscribe got no response"):
         worker.subscribe() if is_blocking else asyncio.run(worker.subscribe())

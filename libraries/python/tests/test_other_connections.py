@@ -1,106 +1,82 @@
-"""A handler's write on another connection of a plain driver gets one warning. The frameworks have their own tests."""
+"""A handler's write on another connection is refused where a documented interface shows it. Django has its own tests."""
 
-import asyncio
+import contextlib
 
-import asyncpg
-import psycopg
-import psycopg_pool
 import pytest
-from psycopg import sql
+import sqlalchemy
+from sqlalchemy import orm
 
 import inorder
 
 
-def on_psycopg(use):
-    def run(url, name):
-        with psycopg_pool.ConnectionPool(url, min_size=1, open=False) as pool, pool.connection() as other:
-            use(other, name)
-
-    return lambda url, name: asyncio.to_thread(run, url, name)
-
-
-def copy(other, name):
-    with other.cursor().copy(f"COPY {name} (value) FROM STDIN") as rows:
-        rows.write_row([1])
+@pytest.fixture
+def engine(url):
+    engine = sqlalchemy.create_engine(url.replace(":", "+psycopg:", 1))
+    yield engine
+    engine.dispose()
 
 
-async def on_async_psycopg(url, name):
-    async with await psycopg.AsyncConnection.connect(url) as other:
-        await other.execute(f"INSERT INTO {name} VALUES (1)".encode())
+@pytest.mark.parametrize("external", [False, True])
+def test_write_in_another_session_needs_an_external_handler(
+    url, engine, append, name, rows, eventually, fails_with, external
+):
+    sessions = orm.sessionmaker(engine)
+    worker = inorder.Worker(url, name, connect=sessions)
 
-
-def on_asyncpg(use):
-    async def run(url, name):
-        async with asyncpg.create_pool(url, min_size=1) as pool:
-            await use(pool, name)
-
-    return run
-
-
-async def prepared(pool, name):
-    async with pool.acquire() as other:
-        await (await other.prepare(f"INSERT INTO {name} VALUES ($1)")).fetch(1)
-
-
-INSERT = sql.SQL("INSERT INTO {} VALUES (%s)")
-WRITES = {
-    "psycopg execute": on_psycopg(lambda other, name: other.execute(INSERT.format(sql.Identifier(name)), [1])),
-    "psycopg many": on_psycopg(lambda other, name: other.cursor().executemany(f"INSERT INTO {name} VALUES (%s)", [[1]])),
-    "psycopg copy": on_psycopg(copy),
-    "psycopg async": on_async_psycopg,
-    "asyncpg execute": on_asyncpg(lambda pool, name: pool.execute(f"INSERT INTO {name} VALUES (1)")),
-    "asyncpg fetch": on_asyncpg(lambda pool, name: pool.fetchval(f"INSERT INTO {name} VALUES ($1) RETURNING 1", 1)),
-    "asyncpg copy": on_asyncpg(lambda pool, name: pool.copy_records_to_table(name, records=[[1]])),
-    "asyncpg prepared": on_asyncpg(prepared),
-}
-
-
-@pytest.fixture(params=["Worker", "AsyncWorker", "AsyncWorker+asyncpg"])
-def handle_twice(request, url, name, append, rows, eventually):
-    """Handles two events, with `use(url, name)` and a write through db."""
-
-    async def main(use, **options):
-        kind, plus, driver = request.param.partition("+")
-        worker = getattr(inorder, kind)(url.replace(":", f"{plus}{driver}:", 1), name)
-
-        @worker.on(f"job.{name}.a", **options)
-        async def handle(event, db):
-            await use(url, name)
-            written = db.execute(f"INSERT INTO {name} VALUES (2)")
-            if kind == "AsyncWorker":
-                await written
-
-        if kind == "Worker":
-            with worker:
-                return eventually(lambda: rows().count(2) == 2 and rows())
-        async with worker:
-            return await asyncio.to_thread(eventually, lambda: rows().count(2) == 2 and rows())
+    @worker.on(f"job.{name}.a", external=external)
+    def handle(event):
+        with contextlib.suppress(RuntimeError), sessions.begin() as other:
+            other.execute(sqlalchemy.text(f"WITH one AS (SELECT {event.seq}) INSERT INTO {name} TABLE one"))
 
     append("a")
+    with worker:
+        assert eventually(rows) if external else fails_with("SQLAlchemy on another connection")
+    assert rows() == [1] * external
+
+
+def test_object_that_is_added_to_another_session_fails_the_event(url, engine, append, name, rows, fails_with):
+    class Base(orm.DeclarativeBase):
+        pass
+
+    class Row(Base):
+        __tablename__ = name
+        value: orm.Mapped[int] = orm.mapped_column(primary_key=True)
+
+    sessions = orm.sessionmaker(engine)
+    worker = inorder.Worker(url, name, connect=sessions)
+    worker.on(f"job.{name}.a")(lambda event, db: db.add(Row(value=1)))
+    worker.on(f"job.{name}.b")(lambda event: sessions().add(Row(value=2)))
+
     append("a")
-    return lambda use, **options: asyncio.run(main(use, **options))
+    append("b")
+    with worker:
+        assert fails_with("handler's db")
+    assert rows() == [1]
 
 
-@pytest.mark.parametrize("write", WRITES)
-def test_write_gets_one_warning(handle_twice, warnings, write):
-    assert handle_twice(WRITES[write]) == [1, 1, 2, 2]
-    [warning] = warnings()
-    assert f"{write.split()[0]} on another connection" in warning and "handler's db" in warning
+def test_append_on_another_connection_fails_the_event(url, db, append, name, fails_with):
+    worker = inorder.Worker(url, name)
+    worker.on(f"job.{name}.a")(lambda event: append("b"))
+    append("a")
+    with worker:
+        assert fails_with("append on another connection")
+    assert inorder.read_flow(db, name, "job").seq == 1
 
 
-@pytest.mark.parametrize("write", ["psycopg execute", "asyncpg execute"])
-def test_external_handler_gets_no_warning(handle_twice, warnings, write):
-    assert (handle_twice(WRITES[write], external=True), warnings()) == ([1, 1, 2, 2], [])
+def test_handler_may_join_and_read_while_the_application_writes(url, engine, append, name, rows, eventually, warnings):
+    worker = inorder.Worker(url, name, connect=engine.connect)
+    insert = sqlalchemy.text(f"INSERT INTO {name} VALUES (1)")
 
+    @worker.on(f"job.{name}.a")
+    def handle(event, db):
+        with orm.Session(db) as joined:
+            joined.execute(insert)
+        with engine.connect() as reader:
+            reader.execute(sqlalchemy.text(f"WITH own AS (SELECT '(UPDATE a)') SELECT * FROM {name} FOR UPDATE"))
 
-def test_reads_get_no_warning(handle_twice, warnings):
-    def read_with_psycopg(other, name):
-        inorder.read_flow(other, name, "job")
-        with other.cursor().copy(f"COPY (SELECT * FROM {name}) TO STDOUT") as rows:
-            list(rows)
-
-    async def read(url, name):
-        await on_psycopg(read_with_psycopg)(url, name)
-        await on_asyncpg(lambda pool, name: pool.fetch(f"SELECT * FROM {name} FOR UPDATE"))(url, name)
-
-    assert (handle_twice(read), warnings()) == ([2, 2], [])
+    append("a")
+    with worker:
+        eventually(rows)
+        with engine.begin() as request:
+            request.execute(insert)
+    assert (rows(), warnings()) == ([1, 1], [])

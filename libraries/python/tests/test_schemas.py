@@ -3,6 +3,7 @@
 import asyncio
 import json
 import os
+import re
 from functools import partial
 from pathlib import Path
 
@@ -39,7 +40,8 @@ def test_append_and_the_producer_agree_on_every_case(db, name):
 
     for i, (schema, *values) in enumerate(cases):
         for value in values:
-            event = (name, f"{name}.e{i}", f'{{"v":{value[1:]}}}')
+            text = re.sub(r"^(\d+)\*(.*)", lambda match: f"[{','.join([match[2]] * int(match[1]))}]", value[1:])
+            event = (name, f"{name}.e{i}", f'{{"v":{text}}}')
             with db.transaction():
                 in_sql = verdict(lambda event=event: inorder.append(db, *event, savepoint=True))
             assert (in_sql, verdict(lambda event=event: producer.advance(*event))) == (value[0], value[0]), (
@@ -96,15 +98,6 @@ def test_concurrent_appends_are_checked_and_keep_their_order(url, db, name):
     assert [event.payload["n"] for event in inorder.read_events(db, name)] == [*range(5)]
 
 
-def test_role_without_the_grant_for_validation_appends_with_one_warning(url, name, warnings):
-    register(name, '{"paid":{"1":{"required":["n"]}}}')
-    with psycopg.connect(url.replace("user=app", "user=appender")) as own:
-        assert [inorder.append(own, name, f"{name}.paid", {"n": n}) for n in range(2)] == [1, 2]
-
-    [warning] = warnings()
-    assert "append_validated" in warning
-
-
 @pytest.mark.parametrize(
     ("schema", "valid", "invalid"),
     [
@@ -134,11 +127,17 @@ def test_append_and_the_producer_agree_where_python_reads_a_schema_differently(d
         assert verdicts == ["+", "-"]
 
 
-def test_schema_that_the_library_cannot_read_is_skipped_with_one_warning(db, name, warnings):
+def test_role_without_the_grant_for_validation_is_refused(url, name):
+    register(name, '{"paid":{"1":{"required":["n"]}}}')
+    with (
+        pytest.raises(inorder.InorderError, match="GRANT EXECUTE ON FUNCTION .*append_validated"),
+        psycopg.connect(url.replace("user=app", "user=appender")) as own,
+    ):
+        inorder.append(own, name, f"{name}.paid", {"n": 1})
+
+
+def test_schema_that_the_library_cannot_read_is_refused(db, name):
     schema = {"allOf": [{"patternProperties": {r"\p{L}": True}}], "unevaluatedProperties": False}
     register(name, json.dumps({"paid": {"1": schema}}))
-    with db.transaction():
-        assert [inorder.append(db, name, f"{name}.paid", {"é": n}) for n in range(2)] == [1, 2]
-
-    [warning] = warnings()
-    assert f"{name}.paid are not checked" in warning
+    with pytest.raises(inorder.InvalidRequest, match="cannot be validated in Python"), db.transaction():
+        inorder.append(db, name, f"{name}.paid", {"é": 1})

@@ -230,3 +230,16 @@ def test_fastapi_receives_on_its_own_loop_and_pool(url, name, rows):
         requests = [signed(1, attempt=attempt) for attempt in (1, 2, 3)]
         responses = [client.post("/hooks", content=body, headers=headers).text for body, headers in requests]
     assert (responses, rows()) == (["Internal Server Error", "true", "false"], [2])
+
+
+def test_connect_that_has_run_a_statement_still_commits(url, name, rows):
+    @contextlib.contextmanager
+    def connect():
+        with contextlib.closing(psycopg.connect(url)) as db:
+            db.execute("SET LOCAL statement_timeout = '1min'")
+            yield db
+
+    webhooks = inorder.Webhooks(url, name, secrets=SECRET, connect=connect)
+    webhooks.on("*")(lambda event, db: db.execute(f"INSERT INTO {name} VALUES (1)"))
+
+    assert ([webhooks.receive(*signed(1)) for _ in range(2)], rows()) == ([True, False], [1])

@@ -1,6 +1,7 @@
 """WorkerContract has the scenarios that the workers of all languages share."""
 
 import asyncio
+import contextlib
 import os
 import sys
 import threading
@@ -9,6 +10,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 import httpx
+import psycopg
 import pydantic
 import pytest
 import sqlalchemy
@@ -45,8 +47,7 @@ def test_worker_subscribes_and_the_most_specific_handler_gets_a_typed_payload(wo
         seen.append(event.payload)
 
     @worker.on(f"job.{name}.named")
-    async def named(event: "Event[Named]", db: "Unimported", default=1):  # noqa: F821
-        await asyncio.sleep(0)
+    def named(event: "Event[Named]", db: "Unimported", default=1):  # noqa: F821
         seen.append(event.payload)
 
     worker.on(f"job.{name}.*")(lambda event: seen.append((event.seq + 1, event.json, event.committed_at.year > 2000)))
@@ -70,7 +71,7 @@ def test_added_kind_gets_the_events_between_subscribe_and_the_start(
         seen.append(event.kind)
 
     worker = inorder.Worker(url, name)
-    worker.on(f"job.{name}.new")(note)
+    worker.on(f"job.{name}.new")(lambda event: seen.append(event.kind))
     if driver == "blocking":
         worker.subscribe()
     else:
@@ -187,24 +188,6 @@ def invalid_payload(event: Event[Named]):
     pass
 
 
-async def leaves_a_task(event):
-    async def task():
-        await asyncio.sleep(0)
-        raise ValueError("the task ran")
-
-    asyncio.create_task(task())
-
-
-async def outlives_a_failed_task(event):
-    async def task(message):
-        raise ValueError(message)
-
-    with pytest.raises(ValueError):
-        await asyncio.create_task(task("awaited and caught"))
-    asyncio.create_task(task("failed unnoticed"))
-    await asyncio.sleep(0)
-
-
 def generator(event):
     yield
 
@@ -219,8 +202,6 @@ def generator(event):
         (lambda event, db: db.execute("ROLLBACK"), "ended the transaction"),
         (lambda event, db: db.rollback(), "rollback() forbidden"),
         (lambda event, db=None, **more: db and [Future()], "instead of finishing its work"),
-        (leaves_a_task, "the task ran"),
-        (outlives_a_failed_task, "failed unnoticed"),
     ],
 )
 def test_event_fails_unless_its_handler_finishes_in_the_transaction(worker, append, name, fails_with, handler, message):
@@ -405,49 +386,6 @@ def test_scoped_session_is_the_handlers_session(url, append, name, rows, eventua
     assert warnings() == []
 
 
-@pytest.mark.parametrize("external", [False, True])
-def test_write_in_another_session_gets_one_warning(url, append, name, rows, eventually, warnings, external):
-    sessions = sessionmaker(sqlalchemy.create_engine(url.replace(":", "+psycopg:", 1)))
-    worker = inorder.Worker(url, name, connect=sessions)
-
-    @worker.on(f"job.{name}.a", external=external)
-    def handle(event):
-        with sessions.begin() as other:
-            other.execute(sqlalchemy.text(f"WITH one AS (SELECT {event.seq}) INSERT INTO {name} TABLE one"))
-
-    append("a")
-    append("a")
-    with worker:
-        eventually(lambda: rows() == [1, 2])
-    [warning] = warnings()
-    assert "SQLAlchemy on another connection" in warning and "handler's db" in warning
-
-
-@pytest.mark.parametrize("is_own", [False, True])
-def test_object_that_is_added_to_another_session_and_never_flushed_gets_a_warning(
-    url, append, name, rows, eventually, warnings, is_own
-):
-    class Base(DeclarativeBase):
-        pass
-
-    class Row(Base):
-        __tablename__ = name
-        value: Mapped[int] = mapped_column(primary_key=True)
-
-    sessions = sessionmaker(sqlalchemy.create_engine(url.replace(":", "+psycopg:", 1)))
-    worker = inorder.Worker(url, name, connect=sessions)
-
-    @worker.on(f"job.{name}.a")
-    def handle(event, db):
-        db.add(Row(value=1))
-        (db if is_own else sessions()).add(Row(value=2))
-
-    append("a")
-    with worker:
-        assert eventually(rows) == ([1, 2] if is_own else [1])
-    assert ["lost if nothing commits it" in each for each in warnings()] == ([] if is_own else [True])
-
-
 def test_mistakes_with_a_worker_are_named(url, name, worker):
     with pytest.raises(TypeError, match="such as a sessionmaker"):
         inorder.Worker(url, name, connect=Session())
@@ -455,31 +393,38 @@ def test_mistakes_with_a_worker_are_named(url, name, worker):
         asyncio.run(asyncio.to_thread(worker.run))
 
 
-def test_append_on_another_connection_gets_a_warning(worker, append, name, eventually, warnings):
-    worker.on(f"job.{name}.a")(lambda event: append("b"))
-    append("a")
-    with worker:
-        assert "append on another connection" in eventually(warnings)[0]
+def test_events_of_a_batch_share_no_orm_objects(url, append, name, rows, eventually):
+    class Base(DeclarativeBase):
+        pass
 
+    class Row(Base):
+        __tablename__ = name
+        value: Mapped[int] = mapped_column(primary_key=True)
 
-def test_correct_code_gets_no_warning(url, append, name, rows, eventually, warnings):
-    engine = sqlalchemy.create_engine(url.replace(":", "+psycopg:", 1))
-    worker = inorder.Worker(url, name, connect=engine.connect)
-    insert = sqlalchemy.text(f"INSERT INTO {name} VALUES (1)")
+    sessions = sessionmaker(sqlalchemy.create_engine(url.replace(":", "+psycopg:", 1)), autoflush=False)
+    worker, seen, kept = inorder.Worker(url, name, connect=sessions, batch_size=10), [], []
 
-    @worker.on(f"job.{name}.a", external=True)
+    @worker.on(f"job.{name}.a")
     def handle(event, db):
-        with Session(db) as joined:
-            joined.execute(insert)
-        with engine.connect() as reader:
-            reader.execute(sqlalchemy.text(f"WITH own AS (SELECT '(UPDATE a)') SELECT * FROM {name} FOR UPDATE"))
-        with sqlalchemy.create_engine("sqlite://").begin() as cache:
-            cache.exec_driver_sql("CREATE TABLE cache (a)")
-            cache.exec_driver_sql("INSERT INTO cache VALUES (1)")
+        seen.append((len(list(db)), db.query(Row).count()))
+        kept.append(Row(value=event.seq))
+        db.add(kept[-1])
 
+    worker.subscribe()
+    for _ in range(3):
+        append("a")
+    with psycopg.connect(url, autocommit=True) as own:
+        eventually(lambda: own.execute("SELECT FROM inbox.peek(%s)", [name]).rowcount == 3)
+    with worker:
+        eventually(lambda: rows() == [1, 2, 3])
+    assert seen == [(0, 0), (0, 1), (0, 2)]
+
+
+@pytest.mark.parametrize("mistake", ["raises", "swallows"])
+def test_event_fails_if_its_hook_raises_or_swallows_the_handlers_error(url, append, name, fails_with, mistake):
+    around = (lambda event: 1 / 0) if mistake == "raises" else (lambda event: contextlib.suppress(Exception))
+    worker = inorder.Worker(url, name, around=around)
+    worker.on(f"job.{name}.a")(lambda event: event.payload["missing"])
     append("a")
     with worker:
-        eventually(rows)
-        with engine.begin() as request:
-            request.execute(insert)
-    assert (rows(), warnings()) == ([1, 1], [])
+        assert fails_with("ZeroDivisionError" if mistake == "raises" else "KeyError")

@@ -42,7 +42,12 @@ export type TransactionOf<Root> =
   : Root extends { transaction(work: (db: infer Db) => never): unknown } ? Db
   : never;
 
-export function joined(db: Database): Joined {
+/** The transactions that have appended an event, each with the end of its last append if that is still running. */
+export const appended = new WeakMap<object, Promise<void> | undefined>();
+
+export function joined(given: Database): Joined {
+  // The @InjectTransaction() of NestJS is one proxy for all requests, whose methods are bound to the current transaction.
+  const db = given?.valueOf?.() ?? given;
   return db instanceof Joined ? db : new Adapter(adapterOf(db)).join(db);
 }
 

@@ -39,7 +39,6 @@ export const REFUSALS: Record<string, typeof Refused> = {
 };
 
 export const RULE = 'Only Inorder may end this transaction. Return to commit, or throw to roll back';
-export const AWAIT = 'Await every query and every async helper, for example with for...of or Promise.all in place of forEach';
 export const ENDED = `The transaction has ended. ${RULE}, and await every query`;
 
 const START = 'Start a current Inorder node once on this database, or name the schema that it uses. '

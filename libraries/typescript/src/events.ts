@@ -23,7 +23,7 @@ export interface RecordedEvent<Payload = Record<string, unknown>> {
 export interface Event<Payload = Record<string, unknown>> extends RecordedEvent<Payload> {
   flowId: string;
   source: string | null;
-  /** The payload's exact text. `payload` rounds fractions as `JSON.parse` does. */
+  /** The payload's exact text. It also has the numbers that JavaScript cannot hold. */
   json: string;
   committedAt: Date | null;
   traceparent: string | null;
@@ -48,7 +48,7 @@ export interface AppendOptions {
 }
 
 export interface ReadOptions {
-  /** Gives integers beyond `Number.MAX_SAFE_INTEGER` as `bigint`. Without it, they are rounded, with a warning. */
+  /** Gives integers beyond `Number.MAX_SAFE_INTEGER` as `bigint`. Without it, reading one throws. */
   bigint?: boolean;
 }
 
@@ -88,6 +88,13 @@ export function checkedId(name: string, id: unknown): string {
   throw new InvalidRequest(`${name} must be a string of 1 to 255 characters without control characters`);
 }
 
+/** Also refuses an ID that was made from a missing value, under which unrelated events would meet. */
+function newId(name: string, id: unknown): string {
+  const text = checkedId(name, id);
+  if (!/(^|[:/_.#-])(undefined|null|NaN|\[object \w+\])($|[:/_-])/.test(text)) return text;
+  throw new InvalidRequest(`${name} is ${JSON.stringify(text)}, so a part of it is missing. For a generated ID, save the row first`);
+}
+
 /** Returns the values of an append, in SQL or over HTTP. A string as the payload is taken as JSON text. */
 export function checkedEvent(flowId: string, payload: object | string, options: AppendOptions) {
   const { eventId, expectedSeq, schema, traceparent, ...unknown } = options;
@@ -99,7 +106,7 @@ export function checkedEvent(flowId: string, payload: object | string, options: 
     throw new InvalidRequest('the payload is not JSON');
   }
   return {
-    flowId: checkedId('flowId', flowId), eventId: eventId == null ? undefined : checkedId('eventId', eventId),
+    flowId: newId('flowId', flowId), eventId: eventId == null ? undefined : newId('eventId', eventId),
     json: typeof payload === 'string' ? payload : encode(payload), expectedSeq, schema, traceparent,
   };
 }

@@ -1,4 +1,5 @@
 // Describes invalid data by path and rule. The errors of validators quote it, and would put payloads into logs.
+import { InorderError } from './errors.js';
 
 const FAULTS = 5;
 const CAUSES = 20;
@@ -8,6 +9,7 @@ export async function parsed<Payload>(parse: (payload: unknown) => Payload | Pro
   try {
     return await parse(payload);
   } catch (error) {
+    if (error instanceof InorderError) throw error;
     throw replaced(error, `the payload is invalid: ${faultsOf(error) ?? `parse threw ${Object(error).constructor?.name}`}`);
   }
 }

@@ -1,11 +1,6 @@
 /* eslint-disable @typescript-eslint/no-explicit-any -- No ORM is a dependency, so their objects have no types here. */
 import { types } from 'node:util';
-import { endOf } from './commits.js';
 import { codeOf, ENDED } from './errors.js';
-import { isPostgresJs3 } from './postgres3.js';
-import { handling } from './tracing.js';
-import { reportedLate, watches } from './unawaited.js';
-import { wrap } from './wrap.js';
 
 type Work = (db: any) => Promise<void>;
 
@@ -15,11 +10,11 @@ interface KnownOrm {
   transaction(root: any, work: Work): Promise<unknown>;
   query(db: any, sql: string, values: string[]): Promise<any>;
   reset?(root: any, db?: any): unknown;
-  /** Returns an object, and those of its methods in which the root's lazy queries and transactions begin. */
-  builders?(root: any): [object, ...string[]];
 }
 
 const ENDING = /^\s*(commit|rollback|abort|end)\s*;?\s*$/i;
+/** How many transactions have ended on a connection of pg. */
+const endings = new WeakMap<object, number>();
 const LOST = /^(57P0[12]|CONNECTION_CLOSED|ECONNRESET|EPIPE)$/;
 
 const prisma: KnownOrm = {
@@ -27,23 +22,16 @@ const prisma: KnownOrm = {
   // By default, Prisma would fail every handler that takes 5 seconds.
   transaction: (root, work) => root.$transaction(work, { maxWait: 60_000, timeout: 2 ** 31 - 1 }),
   query: (db, sql, values) => db.$queryRawUnsafe(sql, ...values),
-  builders: root => [root._originalClient ?? root, '_createPrismaPromise', '$executeRaw', '$executeRawUnsafe', '$transaction'],
 };
 
 const drizzle: KnownOrm = {
   methods: ['execute', '$with'],
   async transaction(root, work) {
     if (root.$client?.getTransactionStatus) throw new TypeError('Give Drizzle a pg.Pool, because a pg.Client has only one transaction');
-    return fenced(callback => root.transaction(callback), (db, fence) => {
-      // Otherwise, a late append could be the first to watch Drizzle, and would fail the connection's next transaction.
-      endOf(db);
-      db.session.client = fence(db.session.client);
-      return work(db);
-    });
+    return fenced(callback => root.transaction(callback), work, root.$client);
   },
   query: (db, sql, params) => db.execute({ getSQL: () => ({ toQuery: () => ({ sql, params }) }) }),
   reset: (root, db) => root.$client?.begin && postgres.reset?.(root.$client, db?.session.client),
-  builders: root => [root, 'insert', 'update', 'delete', 'execute', 'with', 'transaction'],
 };
 
 const kysely: KnownOrm = {
@@ -52,39 +40,26 @@ const kysely: KnownOrm = {
   query: (db, sql, parameters) => db.withoutPlugins().executeQuery({
     sql, parameters, query: { kind: 'RawNode', sqlFragments: [sql], parameters: [] }, queryId: { queryId: 'inorder' },
   }),
-  builders: root => [
-    root, 'insertInto', 'updateTable', 'deleteFrom', 'mergeInto', 'with', 'withRecursive', 'withSchema', 'withPlugin', 'withTables',
-    'transaction', 'setIsolationLevel', 'setAccessMode', 'execute',
-  ],
 };
 
 const knex: KnownOrm = {
   methods: ['raw', 'queryBuilder'],
   transaction: (root, work) => root.transaction(work),
   query: (db, sql, values) => db.raw(sql.replace(/\$(\d+)/g, ':p$1'), Object.fromEntries(values.map((value, at) => [`p${at + 1}`, value]))),
-  builders: root => [root.client, 'queryBuilder', 'raw', 'transaction'],
 };
 
 const postgres: KnownOrm = {
   methods: ['unsafe'],
-  transaction: (root, work) => fenced(callback => root.begin(callback), (sql, fence) => work(fence(sql))),
+  transaction: (root, work) => fenced(callback => root.begin(callback), work, root),
   query: (db, sql, values) => db.unsafe(sql, values).execute(),
   // Closing is graceful, and the next query connects again. Version 3 would never again use the connections that were not open.
   reset: (root, db) => isPostgresJs3(root) || Promise.all([db?.cancel?.(), root.close()]),
-  // The root object itself is the template tag, which cannot be wrapped.
-  builders: root => [root, 'unsafe', 'begin'],
 };
 
 const pgOrTypeOrm: KnownOrm = {
   methods: ['query'],
-  transaction: (root, work) => root.transaction((manager: any) => {
-    // A query runner gets no view, because subscribers compare it with that of their events.
-    wrap(manager.queryRunner, 'query', query => reportingLate(manager.queryRunner, query));
-    wrap(manager.dataSource ?? manager.connection, 'query', (query, _, __, runner) => reportingLate(runner, query));
-    return work(manager);
-  }),
+  transaction: (root, work) => root.transaction(work),
   query: (db, sql, values) => db.query(sql, values),
-  builders: root => [root, 'createQueryBuilder'],
 };
 
 /** Returns the functions of an `Adapter` for a root object or a transaction. */
@@ -100,56 +75,65 @@ export function adapterOf(root: any) {
   return {
     transaction: (work: Work) => orm.transaction(root, work),
     reset: (db?: any) => orm.reset?.(root, db),
-    builders: () => orm.builders?.(root),
     async query(db: any, sql: string, values: string[]): Promise<object[]> {
-      if (db === root && hasEnded()) throw refusal(db, 'The transaction has ended, and another one may have its connection');
+      if (db === root && hasEnded()) throw new Error('The transaction has ended, and another one may have its connection');
       const result = await orm.query(db, sql, values);
       return result?.rows ?? result;
     },
   };
 }
 
-/** TypeORM refuses a query on a released query runner by itself, with an error that the caller may catch. */
-function reportingLate(runner: any, query: () => unknown): unknown {
-  if (runner?.isReleased && watches.has(runner)) reportedLate(runner, new Error(ENDED));
-  return query();
+/** Returns whether the transaction that `db` stands for now has ended. Those of pg and Drizzle stay usable after that. */
+function endOf(db: any): () => boolean {
+  const { connection, getTransactionStatus } = db.session?.client ?? db;
+  if (!getTransactionStatus || !connection) return () => false;
+  if (!endings.has(connection)) {
+    endings.set(connection, 0);
+    connection.on('readyForQuery', ({ status }: any) => status === 'I' && endings.set(connection, Number(endings.get(connection)) + 1));
+  }
+  const ending = endings.get(connection);
+  return () => endings.get(connection) !== ending;
 }
 
-/** Returns the error for a query after the end, and reports it if the query is a handler's. */
-function refusal(db: object, message: string): Error {
-  return handling.getStore() && watches.has(db) ? reportedLate(db, new Error(message)) : new Error(message);
+function isPostgresJs3(sql: any): boolean {
+  return typeof sql?.unsafe === 'function' && 'canceller' in sql.unsafe('');
 }
 
 /**
- * Runs a transaction whose client, once passed through `fence`, refuses queries after the end.
+ * Gives the work a view of its transaction that refuses queries after the end.
  * Drizzle and postgres.js 3 would send them on a connection that is back in the pool.
  */
-async function fenced(begin: (work: Work) => Promise<unknown>, work: (db: any, fence: (client: any) => any) => Promise<void>) {
+async function fenced(begin: (work: Work) => Promise<unknown>, work: Work, driver: unknown): Promise<void> {
   let hasEnded = false;
   let isLost = false;
-  const failed = (error: unknown): void => void (LOST.test(codeOf(error)) && (hasEnded = isLost = true));
-  const fence = (client: any, db: object): any => {
-    const call = (method: any, self: unknown, parameters: any[]): unknown => {
-      const isOwn = method === client.cancel || /^(commit|rollback)$/.test(parameters[0]?.text);
-      if (hasEnded && !isOwn) throw refusal(db, ENDED);
+  const failed = (error: unknown): void => void (LOST.test(codeOf(error)) && isPostgresJs3(driver) && (hasEnded = isLost = true));
+  const fence = (db: any): any => {
+    const call = (method: any, parameters: any[]): unknown => {
+      if (hasEnded && method !== db.cancel) throw new Error(ENDED);
       // postgres.js does not show whether its connection is still in the transaction.
-      hasEnded ||= ENDING.test(parameters[0]?.raw?.[0] ?? (method === client.unsafe ? parameters[0] : ''));
-      const withFence = (value: any): unknown => (typeof value === 'function' ? (nested: any) => value(fence(nested, db)) : value);
-      const result = Reflect.apply(method, self, method === client.savepoint ? parameters.map(withFence) : parameters);
+      const [first] = parameters;
+      const text = first?.raw?.[0] ?? first?.queryChunks?.[0]?.value?.[0] ?? (method === (db.unsafe ?? db.execute) && first);
+      hasEnded ||= typeof text === 'string' && ENDING.test(text);
+      const withFence = (value: any): unknown => (typeof value === 'function' ? (nested: any) => value(fence(nested)) : value);
+      const result = Reflect.apply(method, db, method === (db.savepoint ?? db.transaction) ? parameters.map(withFence) : parameters);
       // The query's own then would run it.
       if (types.isPromise(result) && 'strings' in result) Promise.prototype.then.call(result, undefined, failed);
       return result;
     };
-    return new Proxy(client, {
-      apply: call,
-      get: (_, key) => (typeof client[key] === 'function' && key !== 'constructor' && key !== 'release'
-        ? new Proxy(client[key], { apply: (method, _, parameters) => call(method, client, parameters) })
-        : client[key]),
+    return new Proxy(db, {
+      apply: (method, _, parameters) => call(method, parameters),
+      get: (_, key) => (typeof db[key] === 'function' && !(key in Object.prototype)
+        ? new Proxy(db[key], { apply: (method, _, parameters) => call(method, parameters) })
+        : db[key]),
     });
   };
-  // postgres.js 3 ends the process if it writes to a closed socket, even to roll back. It fails the transaction by itself.
-  await begin(db => work(db, client => fence(client, db)).finally(() => {
-    hasEnded = true;
-    return isLost && new Promise(() => undefined);
-  })).finally(() => (hasEnded = isLost = true));
+  await begin(db => {
+    const result = work(fence(db));
+    result.catch(failed);
+    return result.finally(() => {
+      hasEnded = true;
+      // postgres.js 3 ends the process if it writes to a closed socket, even to roll back. It fails the transaction by itself.
+      return isLost && new Promise(() => undefined);
+    });
+  }).finally(() => (hasEnded = isLost = true));
 }

@@ -1,6 +1,5 @@
-import { joined, select, type Database, type Joined } from './adapters.js';
-import { attempt, block } from './blocks.js';
-import { aheadOfCommit } from './commits.js';
+import { appended, joined, select, type Database, type Joined } from './adapters.js';
+import { attempt, block, literal } from './blocks.js';
 import { checkPayload } from './definitions.js';
 import { codeOf, isAfterEnd, translated } from './errors.js';
 import {
@@ -9,7 +8,6 @@ import {
 import { decode } from './json.js';
 import { currentTraceparent } from './tracing.js';
 import { failure, quoted } from './transaction.js';
-import { appended, reportedLate } from './unawaited.js';
 
 interface Schema {
   /** The producer's schema. Default: `outbox`. */
@@ -25,7 +23,7 @@ type Request = ReturnType<typeof checkedEvent> & { kind: string };
 
 const UNFINISHED = failure('An append has not finished, so this transaction cannot commit. Always await append');
 // The first row carries the request. A commit evaluates the second and fails: at once outside a transaction.
-const OPEN = `DECLARE inorder_append NO SCROLL CURSOR WITH HOLD FOR SELECT $1::text UNION ALL SELECT ${UNFINISHED}::text`;
+const REQUEST = `NO SCROLL CURSOR WITH HOLD FOR SELECT $1::text UNION ALL SELECT ${UNFINISHED}::text`;
 const REFUSED = failure('A refusal or an error of append was caught, so this transaction cannot commit. '
   + 'Let the error roll it back, or pass savepoint: true to carry on without the event');
 /** This fails if the savepoint in which an append has waited for its turn was rolled back. */
@@ -36,7 +34,8 @@ const OUTSIDE = 'append must run in a transaction, and not on a pool or the root
   + 'Always await append before that ends';
 const LATE = 'The transaction has ended before its append, so the event may be missing. Always await append inside its transaction';
 
-let refusals = 0;
+/** Numbers the cursors, so that an append which outlasts its transaction finds none of the next one's. */
+let appends = 0;
 /** The transactions in which appends wait for their turn. */
 const queued = new WeakSet<object>();
 
@@ -53,31 +52,33 @@ export async function append(
   } catch (error) {
     invalid = error;
   }
+  const cursor = `inorder_append_${++appends}`;
   // The rollback of an enclosing savepoint removes the cursor.
-  const forbidCommit = async (): Promise<unknown> =>
-    savepoint || guard(transaction, `DECLARE inorder_refused_${++refusals} CURSOR WITH HOLD FOR SELECT ${REFUSED}`);
+  const forbidCommit = savepoint ? '' : `EXECUTE ${literal(`DECLARE inorder_refused_${appends} CURSOR WITH HOLD FOR SELECT ${REFUSED}`)};`;
   return inTurn(transaction, async isQueued => {
     if (!request) {
-      await forbidCommit().catch(ignore);
+      await select(transaction, block(`BEGIN ${forbidCommit} END`)).catch(ignore);
       throw invalid;
     }
-    await guard(transaction, OPEN, [JSON.stringify(request)]).catch((cause: unknown) => {
-      throw codeOf(cause) === INVALID_TEXT ? reportedLate(transaction.db, new Error(OUTSIDE, { cause })) : cause;
+    await select(transaction, `DECLARE ${cursor} ${REQUEST}`, [JSON.stringify(request)]).catch((cause: unknown) => {
+      throw codeOf(cause) === INVALID_TEXT ? new Error(OUTSIDE, { cause }) : cause;
     });
-    return write(transaction, outbox, request, isQueued).catch(async (error: unknown) => {
-      // These fail only if nothing can commit anyway.
-      await forbidCommit().then(() => close(transaction, 'inorder_append')).catch(ignore);
+    return write(transaction, outbox, request, { cursor, isQueued }).catch(async (error: unknown) => {
+      // This fails only if nothing can commit anyway.
+      await close(transaction, cursor, forbidCommit).catch(ignore);
       throw translated(error);
     });
   }).catch((cause: unknown) => {
-    throw isAfterEnd(cause) ? reportedLate(transaction.db, new Error(LATE, { cause })) : cause;
+    throw isAfterEnd(cause) ? new Error(LATE, { cause }) : cause;
   });
 }
 
 /** Every append passes through here, in a transaction. DO has no parameters, so it reads the request from the cursor. */
-async function write(transaction: Joined, outbox: string, request: Request, isQueued: boolean): Promise<number> {
+async function write(
+  transaction: Joined, outbox: string, request: Request, { cursor, isQueued }: { cursor: string; isQueued: boolean },
+): Promise<number> {
   await checkPayload(transaction, outbox, request);
-  return Number(await attempt(transaction, `DECLARE requests refcursor := 'inorder_append'; request jsonb; BEGIN
+  return Number(await attempt(transaction, `DECLARE requests refcursor := '${cursor}'; request jsonb; BEGIN
     ${isQueued ? STILL_QUEUED : ''}
     FETCH requests INTO request;
     result := ${quoted(outbox)}.append(request->>'flowId', request->>'kind', request->>'json', request->>'eventId',
@@ -86,14 +87,9 @@ async function write(transaction: Joined, outbox: string, request: Request, isQu
   END;`));
 }
 
-/** Declares a cursor that fails the commit. */
-function guard(transaction: Joined, declare: string, values?: string[]): Promise<unknown> {
-  return aheadOfCommit(transaction.db, select(transaction, declare, values));
-}
-
 /** The rollback of a savepoint may have removed the cursor. A plain CLOSE would then abort the enclosing transaction. */
-function close(transaction: Joined, cursor: string): Promise<unknown> {
-  return select(transaction, block(`BEGIN EXECUTE 'CLOSE ${cursor}'; EXCEPTION WHEN invalid_cursor_name THEN NULL; END`));
+function close(transaction: Joined, cursor: string, then = ''): Promise<unknown> {
+  return select(transaction, block(`BEGIN EXECUTE 'CLOSE ${cursor}'; ${then} EXCEPTION WHEN invalid_cursor_name THEN NULL; END`));
 }
 
 /** Runs the appends of one transaction in the order of their calls. The first starts at once, ahead of any COMMIT. */
@@ -103,7 +99,7 @@ function inTurn<T>(transaction: Joined, step: (isQueued: boolean) => Promise<T>)
   if (previous && !queued.has(db)) {
     // Between two appends, neither has its cursor open.
     queued.add(db);
-    guard(transaction, `DECLARE inorder_queued CURSOR WITH HOLD FOR SELECT ${UNFINISHED}`).catch(ignore);
+    select(transaction, `DECLARE inorder_queued CURSOR WITH HOLD FOR SELECT ${UNFINISHED}`).catch(ignore);
   }
   const result: Promise<T> = (previous?.then(() => step(true)) ?? step(false))
     .finally(() => appended.get(db) === end && queued.delete(db) && close(transaction, 'inorder_queued').catch(ignore));

@@ -1,14 +1,12 @@
 // Checks a payload against a stored JSON Schema, with the producer's rules for numbers and patterns.
 import { createContext, Script } from 'node:vm';
 import { Ajv2020, type AnySchema } from 'ajv/dist/2020.js';
-import type { DataValidationCxt } from 'ajv/dist/types/index.js';
+import { canonical, isExact } from './json.js';
 
 const PATTERN_MS = 2000;
 /** The producer refuses longer numbers. */
 const NUMBER_DIGITS = 400;
 
-const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
-const BOUND = /([{,]"(?:minimum|maximum|exclusiveMinimum|exclusiveMaximum|multipleOf)":)(-?[\d.]+)/g;
 const BOUNDS: Record<string, [string, (value: bigint, bound: bigint) => boolean]> = {
   minimum: ['at least', (value, bound) => value >= bound],
   maximum: ['at most', (value, bound) => value <= bound],
@@ -22,24 +20,50 @@ const POSIX_CLASSES: Record<string, string> = {
   lower: 'a-z', print: ' -~', punct: '!-/:-@[-`{-~', space: '\\t-\\r ', upper: 'A-Z', word: '\\w', xdigit: '0-9A-Fa-f',
 };
 
-/** The payload again, with each number as its exact text after a #, and each string after a $. */
-interface Exact { tree: unknown }
+/** Replaces each number that a double cannot hold by a double that stands for it, and is an integer only if it is one. */
+class Numbers {
+  constructor(readonly standIns = new Map<string, number>(), readonly texts = new Map<number, string>()) {}
+
+  parse(json: string): unknown {
+    return JSON.parse(json, (_, value: unknown, { source = '' }: { source?: string } = {}) =>
+      (typeof value !== 'number' || isExact(source) ? value : this.#standIn(canonical(source))));
+  }
+
+  copy(): Numbers {
+    return new Numbers(new Map(this.standIns), new Map(this.texts));
+  }
+
+  /** Returns a number times 10 to the power of NUMBER_DIGITS. */
+  scaled(value: number): bigint {
+    const [digits = '', exponent] = (this.texts.get(value) ?? canonical(String(value))).split('e');
+    return BigInt(digits) * 10n ** BigInt(NUMBER_DIGITS + Number(exponent));
+  }
+
+  #standIn(text: string): number {
+    const exponent = Number(text.split('e')[1]);
+    if (Math.abs(exponent) > NUMBER_DIGITS) throw new RangeError(`a number has more than ${NUMBER_DIGITS} digits`);
+    const standIn = this.standIns.get(text) ?? (this.standIns.size + Math.PI) * (exponent < 0 ? 1e-290 : 1e290);
+    this.standIns.set(text, standIn);
+    this.texts.set(standIn, text);
+    return standIn;
+  }
+}
 
 /** Returns how a payload violates the schema, or undefined if it is valid. */
 export type Check = (payload: string) => string | undefined;
 
 /** An unknown kind or version is left to the producer. */
 export function compile(definition: string, kind: string, version: number): Check {
-  // A bound that a double cannot hold is kept as text.
-  const exact = definition.replace(BOUND, (all, key: string, text: string) => (text.length > 15 ? `${key}"${text}"` : all));
-  const schema: AnySchema | undefined = JSON.parse(exact).events?.[kind.slice(kind.indexOf('.') + 1)]?.[version];
+  const numbers = new Numbers();
+  const schema: AnySchema | undefined = Object(numbers.parse(definition)).events?.[kind.slice(kind.indexOf('.') + 1)]?.[version];
   if (schema === undefined) return () => undefined;
   const text = JSON.stringify(schema);
   const misread = /"(\$dynamicRef|unevaluatedItems)":/.exec(text) ?? (text.includes('"if":') && /"(unevaluatedProperties)":/.exec(text));
-  if (misread) throw new Error(`it would refuse valid payloads because of ${misread[1]}`);
-  const validate = validator().compile(schema);
+  if (misread) throw new Error(`it misreads ${misread[1]}`);
+  const validate = validator(numbers).compile(schema);
   const check: Check = payload => {
-    if (validate.call({ tree: exactTree(payload) }, JSON.parse(payload))) return undefined;
+    const own = numbers.copy();
+    if (validate.call(own, own.parse(payload))) return undefined;
     return validate.errors?.slice(0, 5).map(({ instancePath, message, params }) =>
       `/payload${instancePath}: ${message} ${params.additionalProperty ?? params.unevaluatedProperty ?? ''}`.trim().slice(0, 300)).join('; ');
   };
@@ -53,49 +77,30 @@ export function compile(definition: string, kind: string, version: number): Chec
   };
 }
 
-function validator(): Ajv2020 {
+function validator(numbers: Numbers): Ajv2020 {
   const ajv = new Ajv2020({
     strict: false, validateFormats: false, validateSchema: false, meta: false, logger: false, ownProperties: true,
     passContext: true, code: { regExp: Object.assign(translated, { code: 'translated' }) },
   });
   for (const [keyword, [rule, holds]] of Object.entries(BOUNDS)) {
     ajv.removeKeyword(keyword).addKeyword({
-      keyword, type: 'number', errors: false, error: { message: ({ schema }) => `must be ${rule} ${schema}` },
-      validate(this: Exact, bound: number | string, _value: number, _schema: unknown, at?: DataValidationCxt) {
-        return holds(scaled(String(find(this, at)).slice(1)), scaled(String(bound)));
+      keyword, type: 'number', errors: false, error: { message: ({ schema }) => `must be ${rule} ${numbers.texts.get(schema) ?? schema}` },
+      validate(this: Numbers, bound: number, value: number) {
+        return holds(this.scaled(value), this.scaled(bound));
       },
     });
   }
+  // Ajv's own search is quadratic.
   return ajv.removeKeyword('uniqueItems').addKeyword({
     keyword: 'uniqueItems', type: 'array', errors: false, error: { message: 'must not have duplicate items' },
-    validate(this: Exact, isWanted: boolean, items: unknown[], _schema: unknown, at?: DataValidationCxt) {
-      return !isWanted || new Set((find(this, at) as unknown[]).map(item => JSON.stringify(item, canonical))).size === items.length;
-    },
+    validate: (isWanted: boolean, items: unknown[]) =>
+      !isWanted || new Set(items.map(item => JSON.stringify(item, sortedMembers))).size === items.length,
   });
 }
 
-function exactTree(payload: string): unknown {
-  return JSON.parse(payload.replace(STRING_OR_NUMBER, token => (token[0] === '"' ? `"$${token.slice(1)}` : `"#${token}"`)));
-}
-
-function find({ tree }: Exact, at?: DataValidationCxt): unknown {
-  return (at?.instancePath ?? '').split('/').slice(1).reduce((parent, step) => (
-    Array.isArray(parent) ? parent[Number(step)] : Reflect.get(Object(parent), `$${step.replaceAll('~1', '/').replaceAll('~0', '~')}`)
-  ), tree);
-}
-
-function canonical(_key: string, value: unknown): unknown {
-  if (typeof value === 'string') return value[0] === '#' ? `#${scaled(value.slice(1)).toString(32)}` : value;
+function sortedMembers(_key: string, value: unknown): unknown {
   const isObject = value !== null && typeof value === 'object' && !Array.isArray(value);
   return isObject ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value;
-}
-
-/** Returns a number times 10 to the power of NUMBER_DIGITS. */
-function scaled(text: string): bigint {
-  const [, whole = '', fraction = '', exponent = '0'] = /^(-?\d+)(?:\.(\d+))?(?:e(.+))?$/i.exec(text) ?? [];
-  const shift = Number(exponent) - fraction.length;
-  if (Math.abs(shift) > NUMBER_DIGITS) throw new RangeError(`a number has more than ${NUMBER_DIGITS} digits`);
-  return BigInt(whole + fraction) * 10n ** BigInt(NUMBER_DIGITS + shift);
 }
 
 /** The producer's \s is ASCII, its dot matches all but a line feed, and it is lenient about escapes, braces and brackets. */

@@ -1,13 +1,9 @@
 import type { Pool, PoolClient } from 'pg';
-import { Adapter, select, type Orm } from './adapters.js';
+import { Adapter, appended, select, type Orm } from './adapters.js';
 import { block, literal } from './blocks.js';
-import { currentActivity } from './drivers.js';
 import { codeOf, ENDED, isRefusedCommit, RULE } from './errors.js';
-import { followRoot, outsideHandler, runningEveryWrite } from './lazy.js';
 import { adapterOf } from './orms.js';
 import { handling } from './tracing.js';
-import { appended, assertFinished, logLate, reportedLate, watches, type Watch } from './unawaited.js';
-import { warnOnce } from './warnings.js';
 
 // A commit evaluates this cursor and fails, so only a commit that closes it first can mark events as handled.
 // Closing it fails if the work has rolled back or swallowed an SQL error.
@@ -15,7 +11,8 @@ const GUARD = `DECLARE inorder_guard CURSOR WITH HOLD FOR SELECT ${failure(RULE)
 /** Closing this one also confirms the events of the transaction's first take. */
 export const WORKER_GUARD = switchGuard(GUARD, 'on');
 const CLOSE = switchGuard('CLOSE inorder_guard', 'off');
-const FLUSH = 'SELECT 1';
+const NOT_KNEX = "This is a client of pg, which Knex's transacting() would ignore, and then write on another connection. "
+  + "Use Knex's own transaction: pass knex as the worker's option orm, or append in knex.transaction()";
 const CAUGHT = 'An SQL error was caught or not awaited, or the transaction was ended; use a savepoint, and no COMMIT or CLOSE ALL';
 
 /** While the setting is on, a trigger of the consumer also refuses a commit after CLOSE ALL has removed the cursor. */
@@ -31,26 +28,19 @@ export function failure(message: string): string {
 /** Returns an adapter whose transactions commit only when their work resolves, and otherwise throw. */
 export function guarded<Db>(root: Pool | Orm, guard = GUARD): Adapter<Db> {
   const { orm } = root instanceof Adapter ? root as Adapter<Db> : new Adapter<Db>(adapterOf(root));
-  if (!(root instanceof Adapter)) followRoot(adapterOf(root).builders());
   const adapter: Adapter<Db> = new Adapter({
     query: (db, sql, values) => orm.query(db, sql, values),
     reset: db => orm.reset?.(db),
     async transaction(work) {
       if ('totalCount' in root) return inTransaction(root, db => work(db as Db), `BEGIN; ${guard}`);
       let isClosed = false;
-      await outsideHandler(() => orm.transaction(async db => {
+      await orm.transaction(async db => {
         const run = (sql: string): Promise<unknown> => select(adapter.join(db), sql).catch(explain);
         await run(guard);
-        const watch: Watch = { activity: currentActivity(), flush: () => run(FLUSH) };
-        const watchedWork = (view: Db): Promise<void> => {
-          watches.set(Object(view), watch);
-          return work(view);
-        };
-        await (root instanceof Adapter ? watchedWork(db) : runningEveryWrite(db as object, view => watchedWork(view as Db)));
+        await work(db);
         await run(CLOSE);
-        if (watch.wasLate) throw new Error(ENDED);
         isClosed = true;
-      }));
+      });
       // Knex resolves after trx.rollback().
       if (!isClosed) throw new Error(ENDED);
     },
@@ -79,13 +69,10 @@ async function inTransaction<T>(pool: Pool, work: (db: PoolClient) => Promise<T>
   // Without a listener, a lost connection would end the process. The next query reports it.
   const broken = (): void => void (isBroken = true);
   client.on('error', broken);
-  const { db, watch, end } = fenced(client);
+  const { db, end } = fenced(client);
   try {
     await client.query(begin);
-    const result = await Promise.resolve(db).then(work).then(value => assertFinished(db).then(() => value))
-      .finally(() => appended.get(db)).finally(end);
-    watch.onLate ??= logLate;
-    if (appended.has(db)) warnInsideOrm();
+    const result = await Promise.resolve(db).then(work).finally(() => appended.get(db)).finally(end);
     await client.query(`${CLOSE}; COMMIT`).catch(explain);
     if (appended.has(db)) await client.query('NOTIFY inorder_outbox').catch(broken);
     return result;
@@ -98,35 +85,29 @@ async function inTransaction<T>(pool: Pool, work: (db: PoolClient) => Promise<T>
   }
 }
 
-/** Only the stack shows that the caller is in a transaction of an ORM, on another connection. */
-function warnInsideOrm(): void {
-  const frames = /at async \S*(Session\.transaction|_transactionWithCallback|EntityManager\.transaction) |[\\/]kysely[\\/]dist/;
-  if (handling.getStore() || !frames.test(new Error().stack ?? '')) return;
-  warnOnce("Inorder's transaction(pool, ...) runs inside a transaction of an ORM, so its event commits "
-    + "even if the ORM's rows do not. Pass the ORM's tx to append instead");
-}
-
 /** Returns a view of the client that refuses queries which would run outside its transaction. */
-function fenced(client: PoolClient): { db: PoolClient; watch: Watch; end: () => void } {
+function fenced(client: PoolClient): { db: PoolClient; end: () => void } {
   let hasEnded = false;
-  const activity = { queries: 0, isWaiting: () => Reflect.get(client, 'readyForQuery') === false };
-  const watch: Watch = { activity, flush: () => client.query(FLUSH).catch(explain), mayQueue: true };
   const query = (...parameters: unknown[]): unknown => {
     if (hasEnded || client.getTransactionStatus() === 'I') {
       const event = handling.getStore();
       const name = event ? ` of seq ${event.seq} of flow ${event.flowId}` : '';
-      throw reportedLate(db, new Error(`The transaction${name} has ended. ${RULE}, and await every query`));
+      throw new Error(`The transaction${name} has ended. ${RULE}, and await every query`);
     }
-    activity.queries++;
     const result: unknown = Reflect.apply(client.query, client, parameters);
     // pg reports an error before it learns the new status.
     if (result instanceof Promise) result.catch(error => void (hasEnded ||= isRefusedCommit(String(error))));
     return result;
   };
-  const own: Record<PropertyKey, unknown> = { query, release: () => undefined };
-  const db = new Proxy(client, { get: (target, key) => (Object.hasOwn(own, key) ? own[key] : Reflect.get(target, key)) });
-  watches.set(db, watch);
-  return { db, watch, end: () => void (hasEnded = true) };
+  const own = {
+    query,
+    release: () => undefined,
+    get client(): never {
+      throw new TypeError(NOT_KNEX);
+    },
+  };
+  const db = new Proxy(client, { get: (target, key) => Reflect.get(Object.hasOwn(own, key) ? own : target, key) });
+  return { db, end: () => void (hasEnded = true) };
 }
 
 export function quoted(schema: string): string {

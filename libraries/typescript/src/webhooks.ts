@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { Pool } from 'pg';
 import { Webhook } from 'standardwebhooks';
 import { select, type Adapter, type Orm, type TransactionOf } from './adapters.js';
-import { watchDrivers } from './drivers.js';
+import { wrapPg } from './drivers.js';
 import { describe, InvalidWebhook } from './errors.js';
 import { hash, received, type Event } from './events.js';
 import { Handlers } from './handlers.js';
@@ -54,7 +54,7 @@ export class Webhooks<Store extends Pool | Orm | string> extends Handlers<DbOf<S
     super(subscription);
     if (typeof store === 'string' && store.includes('://')) throw new TypeError('Pass a pg.Pool or a folder, not a URL');
     this.#store = typeof store === 'string' ? store : guarded(store);
-    if (typeof store !== 'string') watchDrivers();
+    if (typeof store !== 'string') wrapPg();
     const all = [secrets].flat();
     if (all.length === 0 || !all.every(secret => /^whsec_\S/.test(secret))) {
       throw new TypeError('Pass at least one secret; each must be like whsec_...');

@@ -1,15 +1,16 @@
+import { randomInt } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
 import type { Socket } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import { Client, Pool, type ClientConfig, type PoolClient } from 'pg';
-import { select, type Adapter, type Orm, type TransactionOf } from './adapters.js';
-import { watchDrivers } from './drivers.js';
+import { appended, select, type Adapter, type Orm, type TransactionOf } from './adapters.js';
+import { wrapPg } from './drivers.js';
 import { codeOf, describe, translated, withStackTrace } from './errors.js';
 import { received, type Event } from './events.js';
-import { Handlers, logToConsole } from './handlers.js';
-import { leased } from './lease.js';
+import { Handlers } from './handlers.js';
+import { decode } from './json.js';
+import { leased, TimeoutError, type Clock } from './lease.js';
 import { guarded, quoted, WORKER_GUARD } from './transaction.js';
-import { appended } from './unawaited.js';
 
 export interface WorkerOptions {
   /** Transactions at a time, each with a connection: 1 to 256. Default: 1. */
@@ -20,6 +21,10 @@ export interface WorkerOptions {
   pollIntervalMs?: number;
   /** How long running handlers may take after the stop: up to an hour. Default: 20,000. */
   shutdownTimeoutMs?: number;
+  /** How long a handler may run before it is given up and its event fails: up to a day. Default: 60,000. */
+  timeLimitMs?: number;
+  /** Surrounds each event's transaction, which it starts by calling its second argument. It can choose a tenant. */
+  around?: (event: Event, transaction: () => Promise<void>) => Promise<unknown>;
   /** Where a new subscription or kind starts. Without it, stored events are handled only if they are recent and nobody has handled them. */
   start?: 'beginning' | 'now';
   /** The name that the subscription had before, whose progress it takes over. */
@@ -30,12 +35,13 @@ export interface WorkerOptions {
   log?: (message: string, error?: unknown) => void;
 }
 
-type Settings = WorkerOptions & Required<Omit<WorkerOptions, 'start' | 'formerly'>>;
+type Settings = WorkerOptions & Required<Omit<WorkerOptions, 'start' | 'formerly' | 'around'>>;
 
 const DEFAULTS: Settings = {
-  concurrency: 1, batchSize: 1, pollIntervalMs: 500, shutdownTimeoutMs: 20_000, inbox: 'inbox', log: logToConsole,
+  concurrency: 1, batchSize: 1, pollIntervalMs: 500, shutdownTimeoutMs: 20_000, timeLimitMs: 60_000, inbox: 'inbox',
+  log: (message, ...error) => console.error('%s', message, ...error),
 };
-const LIMITS = { concurrency: 256, batchSize: 1000, pollIntervalMs: 3_600_000, shutdownTimeoutMs: 3_600_000 };
+const LIMITS = { concurrency: 256, batchSize: 1000, pollIntervalMs: 3_600_000, shutdownTimeoutMs: 3_600_000, timeLimitMs: 86_400_000 };
 
 /** Without these, a server that vanishes would hold a worker for hours. */
 const TIMEOUTS = {
@@ -44,7 +50,18 @@ const TIMEOUTS = {
 const HEARTBEAT_MS = 10_000;
 const NO_SUBSCRIPTION = '42704';
 const SERIALIZATION_FAILURE = '40001';
+const DEADLOCK = '40P01';
+const LOCK_TIMEOUT = '55P03';
 const SUBSCRIBE_ATTEMPTS = 10;
+const CONFLICT_RETRIES = 4;
+/** With a transaction's own number, the key of a lock that shows its session, also behind a pooler. */
+const MARK = 1768845170;
+const TERMINATE = `SELECT pg_terminate_backend(pid) FROM pg_locks
+  WHERE locktype = 'advisory' AND classid = ${MARK} AND objid = $1::integer AND objsubid = 2`;
+const LOOKED = new Error('This rolls back the transaction that has only looked for an event');
+
+/** Returns the statement that takes events, with its values. The arguments are those of the consumer's subscription_take. */
+type Take = (request: string, mayRetake: boolean) => [string, string[]];
 
 /** Handles a subscription's events, in order within each flow. What a handler writes through `db` happens once. */
 export class Worker<Source extends Orm | Pool = Pool> extends Handlers<TransactionOf<Source>> {
@@ -59,6 +76,8 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
   #woken = new AbortController();
   /** This many events are taken singly, to find the one that failed a batch. */
   #suspects = 0;
+  /** This many takes may get an event whose worker has rolled back without recording a failure. */
+  #retakes = 0;
   #mustSubscribe = true;
   #subscribedAt = 0;
   /** It names the handlers that no event can reach. */
@@ -66,7 +85,7 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
 
   /** The worker opens its own connections. With `orm`, handlers run in that ORM's transactions, on its connections. */
   constructor(database: string | ClientConfig, subscription: string, { orm, ...options }: WorkerOptions & { orm?: Source } = {}) {
-    super(subscription, (...parts) => this.#options.log(...parts));
+    super(subscription);
     if (!database || ['connect', 'transaction', '$transaction', 'begin'].some(method => method in Object(database))) {
       throw new TypeError('Pass a PostgreSQL URL, or the settings of a pg.Client. An ORM goes in the option orm');
     }
@@ -117,7 +136,7 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
     if (this.routes.size === 0 || this.isRunning) throw new Error('A worker needs a handler, and can start only once');
     this.isRunning = true;
     // A restore may have undone an earlier call of `subscribe`.
-    [this.#mustSubscribe, this.#subscribedAt] = [true, 0];
+    [this.#mustSubscribe, this.#subscribedAt, this.#retakes] = [true, 0, this.#options.concurrency];
     this.#stopped = this.#serve();
   }
 
@@ -140,12 +159,12 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
   async handleOnce(take: string, values: string[] = []): Promise<Event[]> {
     const pool = this.#newPool();
     const events: Event[] = [];
-    await this.#handleTaken(pool, take, values, events).finally(() => pool.end());
+    await this.#handleNext(pool, () => [take, values], events).finally(() => pool.end());
     return events;
   }
 
   #newPool(): Pool {
-    watchDrivers();
+    wrapPg();
     // The pool replaces an idle connection that breaks.
     return new Pool({ ...this.#config, max: this.#options.concurrency }).on('error', () => undefined);
   }
@@ -161,9 +180,16 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
     this.#abandoning.abort(new Error('The worker has stopped'));
   }
 
-  #transaction<Db, T>(adapter: Adapter<Db>, work: (db: Db) => Promise<T>): Promise<T> {
-    const { connectionTimeoutMillis: beginMs, query_timeout: queryMs } = this.#config;
-    return leased(adapter, work, { beginMs, queryMs, signal: this.#abandoning.signal });
+  #transaction<Db, T>(adapter: Adapter<Db>, work: (db: Db, clock: Clock) => Promise<T>): Promise<T> {
+    return leased(adapter, (db, clock) => {
+      this.#limitQueries(clock);
+      return work(db, clock);
+    }, { beginMs: this.#config.connectionTimeoutMillis, signal: this.#abandoning.signal });
+  }
+
+  #limitQueries(clock: Clock): void {
+    const limit = this.#config.query_timeout;
+    clock.limit(limit, `A query got no response within ${limit} ms: the connection is lost, or query_timeout is too short`);
   }
 
   #wake(): void {
@@ -184,9 +210,8 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
         const isIdle = !await this.#handleBatch(pool);
         // This renews the kinds, and a pooler can hide a restore or a failover.
         if (performance.now() > this.#subscribedAt + (this.#unreached ? 5000 : 60_000)) await this.#subscribe(pool);
-        const stops = [this.#unreached, ...this.stopped.values()];
-        if (this.outage && !stops.includes(this.outage)) this.#log('takes events again');
-        [this.outage, backoff] = [stops.at(-1), 0];
+        if (this.outage && this.outage !== this.#unreached) this.#log('takes events again');
+        [this.outage, backoff] = [this.#unreached, 0];
         if (isIdle) await pause(this.#options.pollIntervalMs, woken);
       } catch (error) {
         if (this.#abandoning.signal.aborted) return;
@@ -195,6 +220,7 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
         // An outage may be a restore, which undoes kinds. A missing subscription alone was deleted on purpose.
         this.#mustSubscribe ||= !(this.#subscribedAt && codeOf(error) === NO_SUBSCRIPTION);
         [this.outage, backoff] = [outage, Math.min(Math.max(2 * backoff, 100), 5000)];
+        this.#retakes = this.#options.concurrency;
         await pause(backoff, this.#stopping.signal);
       }
     }
@@ -203,7 +229,7 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
   /** Unless it is required, a role without the grant leaves the subscription alone. */
   async #subscribe(pool: Pool, { isRequired = false } = {}): Promise<void> {
     const warn = (notice: { message?: string }): void => this.#log(String(notice.message));
-    await this.#transaction(guarded<PoolClient>(pool), async db => {
+    await this.#transaction(own(pool), async db => {
       const mayCall = async (signature: string): Promise<boolean> => Boolean(
         (await db.query("SELECT WHERE has_function_privilege(to_regprocedure($1), 'EXECUTE')", [`${this.#inbox}.${signature}`])).rowCount);
       const values = [this.subscription, [...this.routes.keys()]];
@@ -228,45 +254,114 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
 
   /** Returns whether there were events. */
   async #handleBatch(pool: Pool): Promise<boolean> {
-    const take = `SELECT * FROM ${this.#inbox}.take_with_context($1, $2::text::integer), ${this.#inbox}.replay_of(flow_id, seq)`;
-    const size = this.isExternal || this.#suspects > 0 ? 1 : this.#options.batchSize;
+    const size = this.isExternal || this.#options.around || this.#suspects > 0 ? 1 : this.#options.batchSize;
+    const isRecovering = this.#retakes > 0 || this.#suspects > 0;
+    this.#retakes = Math.max(0, this.#retakes - 1);
+    const take: Take = (request, mayRetake) => [
+      `SELECT * FROM ${this.#inbox}.take_with_context(
+        CASE WHEN set_config('inorder.retakes', $1, true) || set_config('inorder.event', $2, true) IS NOT NULL THEN $3::text END,
+        $4::text::integer), ${this.#inbox}.replay_of(flow_id, seq)`,
+      [mayRetake || isRecovering ? 'on' : 'off', request, this.subscription, String(size)],
+    ];
     const events: Event[] = [];
     try {
-      await this.#handleTaken(pool, take, [this.subscription, String(size)], events);
-      this.#suspects = Math.max(0, this.#suspects - events.length);
+      return await this.#handleNext(pool, take, events);
     } catch (error) {
       const [event, ...others] = events;
+      if (!event && isConflict(error)) return false;
       if (!event) throw error;
       if (others.length === 0) {
         await this.#fail(pool, event, error);
       } else {
         this.#suspects = events.length;
-        this.#log(`retries a batch of ${events.length} events singly after ${describe(error)}`);
+        this.#log(`retries a batch of ${events.splice(0).length} events singly after ${describe(error)}`);
       }
+      return true;
+    } finally {
+      this.#suspects = Math.max(0, this.#suspects - events.length);
     }
-    return events.length > 0;
   }
 
-  /** Adds what it takes to `events`, so that the caller knows them after a failure too. */
-  async #handleTaken(pool: Pool, take: string, values: string[], events: Event[]): Promise<void> {
-    const adapter = this.#orm ?? guarded<TransactionOf<Source>>(pool, WORKER_GUARD);
-    const sql = `WITH event AS (${take}) SELECT to_json(event)::text AS row, payload::text AS json FROM event`;
-    const hasAppended = await this.#transaction(adapter, async db => {
-      for (const [row = '', json = ''] of await select(adapter.join(db), sql, values)) events.push(received(JSON.parse(row), json));
-      for (const event of events) await this.handle(event, db);
-      return appended.has(Object(db));
-    });
-    // The node also polls, so a wake-up may be lost.
-    if (hasAppended && this.#orm) void pool.query('NOTIFY inorder_outbox').catch(() => undefined);
+  /** Leaves what it takes in `events`, so that the caller knows them after a failure too. Returns whether it found any. */
+  async #handleNext(pool: Pool, take: Take, events: Event[]): Promise<boolean> {
+    const { around } = this.#options;
+    if (!around) return this.#transact(pool, take, '', events).then(() => events.length > 0);
+    await this.#take(pool, take('look', false), async taken => {
+      events.push(...taken);
+      throw LOOKED;
+    }).catch((error: unknown) => error === LOOKED || Promise.reject(error));
+    const [event] = events;
+    if (!event) return false;
+    let transaction: Promise<void> | undefined;
+    await around({ ...event, payload: Object(decode(event.json, true)) }, () => (transaction ??= this.#transact(pool, take, requestFor(event), events)));
+    // The hook may have swallowed its error.
+    await (transaction ?? Promise.reject(new Error('around must call its second argument, which runs the transaction')));
+    return true;
+  }
+
+  async #transact(pool: Pool, take: Take, request: string, events: Event[]): Promise<void> {
+    for (let retries = 0; ; retries++) {
+      events.length = 0;
+      try {
+        const hasAppended = await this.#take(pool, take(request, retries > 0), async (taken, db, clock) => {
+          if (request && taken.some(event => requestFor(event) !== request)) throw new Error('around needs a node of release 0.6 or later');
+          events.push(...taken);
+          await this.#handleEach(taken, db, clock);
+          return appended.has(Object(db));
+        });
+        // The node also polls, so a wake-up may be lost.
+        if (hasAppended && this.#orm) void pool.query('NOTIFY inorder_outbox').catch(() => undefined);
+        return;
+      } catch (error) {
+        if (retries === CONFLICT_RETRIES || !isConflict(error)) throw error;
+        await pause(Math.random() * 10 * retries, this.#stopping.signal);
+      }
+    }
+  }
+
+  async #handleEach(events: Event[], db: TransactionOf<Source>, clock: Clock): Promise<void> {
+    const { timeLimitMs } = this.#options;
+    for (const event of events) {
+      clock.limit(timeLimitMs, `The handler did not finish within its timeLimitMs of ${timeLimitMs}. It is slow or hangs, `
+        + 'waits for a connection of a pool that is used up, or the connection is lost');
+      await this.handle(event, db, clock.signal);
+      clock.signal.throwIfAborted();
+    }
+    this.#limitQueries(clock);
+  }
+
+  /** Runs a transaction that begins by taking events. */
+  async #take<T>(
+    pool: Pool, [take, values]: ReturnType<Take>, work: (taken: Event[], db: TransactionOf<Source>, clock: Clock) => Promise<T>,
+  ): Promise<T> {
+    const adapter = this.#orm ?? own<TransactionOf<Source>>(pool);
+    const mark = String(randomInt(2 ** 31));
+    const sql = `WITH event AS (${take}) SELECT to_json(event)::text AS row, payload::text AS json
+      FROM event, pg_advisory_xact_lock_shared(${MARK}, $${values.length + 1}::text::integer) AS mark`;
+    try {
+      return await this.#transaction(adapter, async (db, clock) => {
+        const rows = await select(adapter.join(db), sql, [...values, mark]);
+        return work(rows.map(([row = '', json = '']) => received(JSON.parse(row), json)), db, clock);
+      });
+    } catch (error) {
+      // A session that is lost or busy does not notice its closed socket, and would keep its flows locked.
+      if (error instanceof TimeoutError) {
+        await this.#transaction(own(pool), async db => {
+          await db.query('SET LOCAL ROLE NONE'); // Only the login role may end its sessions.
+          await db.query(TERMINATE, [mark]);
+        }).catch(() => undefined);
+      }
+      throw error;
+    }
   }
 
   async #fail(pool: Pool, { flowId, seq, source }: Event, error: unknown): Promise<void> {
     this.#log(`seq ${seq} of flow ${JSON.stringify(flowId)} failed`, error);
-    await this.#transaction(guarded<PoolClient>(pool), async db => {
-      await db.query("SET LOCAL lock_timeout = '5s'"); // Another worker may have taken the event by now.
+    await this.#transaction(own(pool), async db => {
+      await db.query("SET LOCAL lock_timeout = '5s'"); // A worker in plain SQL may have taken the event by now.
       const values = [this.subscription, flowId, seq, withStackTrace(error), source];
       await db.query(`SELECT ${this.#inbox}.fail($1, $2, $3, $4, $5)`, values);
-    });
+    }).catch((refusal: unknown) => codeOf(refusal) === LOCK_TIMEOUT || Promise.reject(refusal));
   }
 
   /** Resolves when the worker stops. Polling covers a lost wake-up, and the other loops report an outage. */
@@ -299,6 +394,19 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
       await pause(1000, stopping);
     }
   }
+}
+
+/** The transactions of a worker's own pool begin without the settings that earlier handlers have left. */
+function own<Db = PoolClient>(pool: Pool): Adapter<Db> {
+  return guarded<Db>(pool, `RESET ALL; RESET ROLE; ${WORKER_GUARD}`);
+}
+
+function isConflict(error: unknown): boolean {
+  return [SERIALIZATION_FAILURE, DEADLOCK].includes(codeOf(error));
+}
+
+function requestFor({ seq, source, flowId }: Event): string {
+  return `${seq} ${source ?? ''} ${flowId}`;
 }
 
 function pause(milliseconds: number, signal: AbortSignal): Promise<void> {

@@ -14,6 +14,7 @@ async function drizzleOn(driver, url) {
   const [{ drizzle }, { integer, pgTable, text }] = await Promise.all([import(`drizzle-orm/${driver}`), import('drizzle-orm/pg-core')]);
   const handled = pgTable('handled', { subscription: text(), source: text(), flowId: text('flow_id'), seq: integer(), body: text() });
   const root = drizzle(url, { schema: { handled } });
+  if (driver === 'node-postgres') root.$client.on('error', () => undefined);
   return {
     root,
     transaction: work => root.transaction(work),
@@ -73,7 +74,7 @@ export const ORMS = {
   async kysely(url) {
     const { CamelCasePlugin, Kysely, ParseJSONResultsPlugin, PostgresDialect, sql } = await import('kysely');
     const root = new Kysely({
-      dialect: new PostgresDialect({ pool: new pg.Pool({ connectionString: url }) }),
+      dialect: new PostgresDialect({ pool: new pg.Pool({ connectionString: url }).on('error', () => undefined) }),
       plugins: [new CamelCasePlugin(), new ParseJSONResultsPlugin()],
     });
     const raw = (trx, text) => sql.raw(text).execute(trx);

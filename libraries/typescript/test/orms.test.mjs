@@ -15,15 +15,17 @@ import { DATABASE_URL, eventually, ignore, newName, pool, says, SECRET, setUp, s
 async function startProxy(t) {
   const url = new URL(DATABASE_URL);
   const [port, pairs] = [Number(url.port), []];
+  let begins = 0;
   const server = createServer({ allowHalfOpen: true }, client => {
     const upstream = connect(port, url.hostname).on('error', ignore);
     client.on('error', ignore).pipe(upstream).pipe(client);
+    client.on('data', data => (begins += data.includes('DECLARE inorder_guard')));
     pairs.push([client, upstream]);
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
   t.after(() => server.close() && pairs.flat().forEach(socket => socket.destroy()));
   url.port = server.address().port;
-  return { url: String(url), lose: () => pairs.forEach(([client, upstream]) => client.unpipe().resume() && upstream.unpipe().destroy()) };
+  return { url: String(url), begins: () => begins, lose: () => pairs.forEach(([client, upstream]) => client.unpipe().resume() && upstream.unpipe().destroy()) };
 }
 
 for (const name of Object.keys(ORMS)) {
@@ -174,14 +176,18 @@ for (const name of Object.keys(ORMS)) {
       assert.deepEqual(await rows(), []);
     });
 
-    test('a write on another connection is reported once', async t => {
+    // The root object of postgres.js is a bare driver, whose queries no documented interface can refuse.
+    if (!name.includes('postgres.js')) test('a write on another connection is refused, unless the handler is external', async t => {
       const { flow, row, rows, add, start, logged } = setUp(t);
+      const stray = async () => orm.insert(orm.root, row('stray'));
       await add();
-      await add();
-      start(orm.orm, async () => orm.insert(orm.root, row('stray')));
-      await eventually(async () => (await rows()).length === 2 && !(await pool.query('SELECT FROM inbox.peek($1)', [flow])).rowCount);
-      assert.equal(logged.length, 1);
-      assert.match(logged[0], /wrote on another connection.*second argument/);
+      const worker = start(orm.orm, () => stray().catch(ignore));
+      await eventually(() => /writes on another connection.*second argument/.test(logged.join()));
+      await worker.close();
+      assert.deepEqual(await rows(), []);
+
+      await new Webhooks(orm.orm ?? orm.root, flow, { secrets: SECRET }).on('*', stray, { external: true }).receive(...signed(1));
+      assert.deepEqual(await rows(), ['stray']);
     });
 
     test('a webhook writes once', async t => {
@@ -225,13 +231,16 @@ describe('a worker recovers when a proxy loses its sessions, in a handler and wh
         if (seq === 2 && !hasLost) proxy.lose();
         hasLost ||= seq === 2;
         await behind.insert(tx, row(String(seq)));
-      }, { database, shutdownTimeoutMs: 1000 });
+      }, { database, shutdownTimeoutMs: 1000, timeLimitMs: 3000 });
       for (const seq of [1, 2]) {
         await add();
         await eventually(async () => (await rows()).length === seq, 60_000);
       }
       assert.match(logged.join(), /the connection is lost/);
+      const begins = proxy.begins();
 
+      // The rows are visible before the worker has the response to its commit, whose loss would be no outage.
+      await eventually(() => proxy.begins() > begins);
       proxy.lose();
       await eventually(() => worker.outage, 60_000);
       await add();
@@ -241,80 +250,6 @@ describe('a worker recovers when a proxy loses its sessions, in a handler and wh
       behind.close().catch(ignore);
     });
   }
-});
-
-describe('a write that a handler builds', { concurrency: true }, () => {
-  const forget = (orm, tx, row) => void orm.insert(tx, row);
-  const inWith = async (orm, tx, row) => {
-    const added = tx.$with('added').as(orm.insert(tx, row).returning());
-    await tx.with(added).select().from(added);
-  };
-  for (const [name, forgotten, used] of [
-    ['prisma', forget, (orm, tx, data) => Promise.all([tx.handled.createMany({ data: [] }), tx.handled.create({ data })])],
-    ['drizzle', forget, inWith],
-    ['drizzle-postgres.js', forget, inWith],
-    ['kysely', (orm, trx, row) => trx.insertInto('handled').values(row), (orm, trx, row) =>
-      trx.with('added', () => trx.insertInto('handled').values(row).returningAll()).selectFrom('added').select(trx.fn.countAll()).execute()],
-    ['knex', forget, (orm, trx, row) => trx.with('added', orm.insert(trx, row).returning('seq')).select(trx.raw('1')).from('added')],
-    ['typeorm', (orm, manager, row) => manager.createQueryBuilder().insert().into('handled').values(row),
-      (orm, manager, row) => manager.createQueryBuilder().insert().into('handled').values(row).execute()],
-    ['postgres.js', forget, (orm, sql, row) => sql`WITH added AS (${orm.insert(sql, row)}) SELECT`],
-    ...['prisma', 'drizzle', 'drizzle-postgres.js', 'knex', 'postgres.js'].map(name => {
-      const insert = (orm, tx, { flowId }) => orm.raw(tx, `INSERT INTO handled (flow_id, body) VALUES ('${flowId}', 'a')`);
-      return [name, (...parameters) => void insert(...parameters), insert];
-    }),
-  ]) {
-    for (const [place, within] of Object.entries({
-      'on its transaction': (orm, tx, work) => work(tx),
-      'in a nested transaction': (orm, tx, work) => orm.nested(tx, async nested => work(nested)),
-      'in a transaction of the root object': (orm, tx, work) => orm.transaction(async own => work(own)),
-      // The root object of postgres.js is the template tag, which cannot be wrapped.
-      ...!(name === 'postgres.js' && forgotten === forget) && { 'on the root object': (orm, tx, work) => work(orm.root) },
-    })) {
-      test(`${place} fails the event unless it runs, alone or in another query: ${name}`, async t => {
-        const { row, rows, add, start, status, logged } = setUp(t);
-        const orm = await open(name, DATABASE_URL);
-        await add();
-        let attempts = 0;
-        const worker = start(orm.orm, async (event, tx) => within(orm, tx, db => (++attempts === 1 ? forgotten : used)(orm, db, row('a'))));
-        await eventually(async () => attempts > 2 || (attempts && (await status()).lag === 0));
-        await worker.close().then(orm.close);
-        assert.deepEqual(await rows(), ['a'], logged.join());
-        assert.match(logged.join(), /built a write .* that never ran/);
-      });
-    }
-  }
-});
-
-describe('a handler that leaves no write unrun succeeds', { concurrency: true }, () => {
-  for (const [name, spare] of [
-    ['postgres.js', (orm, sql) => [sql`updated_at DESC`, sql`deleted_at IS NULL`]],
-    ['drizzle', (orm, tx, row) => orm.insert(tx, row).prepare('add')],
-  ]) {
-    test(name, async t => {
-      const { row, rows, add, start, logged } = setUp(t);
-      const orm = await open(name, DATABASE_URL);
-      await add();
-      const worker = start(orm.orm, async (event, tx) => {
-        spare(orm, tx, row('spare'));
-        await orm.insert(tx, row('a'));
-      });
-      await eventually(async () => (await rows()).length || logged.length);
-      await worker.close().then(orm.close);
-      assert.deepEqual([await rows(), logged], [['a'], []]);
-    });
-  }
-});
-
-test("Knex's increment fails the event unless it runs", async t => {
-  const { flow, add, start, logged } = setUp(t);
-  const orm = await open('knex', DATABASE_URL);
-  await add();
-  let hasRun = false;
-  const worker = start(orm.orm, async (event, trx) => void (hasRun = trx('handled').where({ flowId: flow }).increment('seq')));
-  await eventually(() => hasRun !== false);
-  await worker.close().then(orm.close);
-  assert.match(logged.join(), /built a write \(increment\) that never ran/);
 });
 
 describe('appends that are not awaited stay out of the next transactions on their connection', () => {
@@ -374,18 +309,7 @@ test("Knex's own commit and rollback fail the event", async t => {
   await orm.close();
 });
 
-test("transaction warns inside an ORM's transaction", async t => {
-  const orm = await open('drizzle', DATABASE_URL);
-  const warned = once(process, 'warning');
-  await orm.transaction(async () => {
-    await transaction(pool, db => append(db, newName(t), 'job.a'));
-  });
-  assert.match(String(await warned), /Pass the ORM's tx to append/);
-  await assert.rejects(transaction(orm.root, ignore), /straight to append/);
-  await orm.close();
-});
-
-test('a write is reported on a connection that another worker has just given back', async t => {
+test('a write is refused on a connection that another worker has just given back', async t => {
   const [first, second, orm] = [setUp(t), setUp(t), await open('sequelize', DATABASE_URL)];
   const gates = [];
   const gate = () => new Promise(resolve => gates.push(resolve));
@@ -396,13 +320,14 @@ test('a write is reported on a connection that another worker has just given bac
   const workers = [first.start(orm.orm, gate)];
   await eventually(() => gates.length === 4);
 
-  workers.push(second.start(orm.orm, () => Promise.all([orm.insert(orm.root, second.row('stray')), gates.pop()()])));
-  await eventually(async () => (await second.rows()).length === 1);
+  workers.push(second.start(orm.orm, () => Promise.all([orm.insert(orm.root, second.row('stray')), gates.pop()?.()])));
+  await eventually(() => second.logged.length);
 
   gates.forEach(open => open());
   await Promise.all([...holders, ...workers.map(worker => worker.close())]);
   await orm.close();
-  assert.match(second.logged.join(), /wrote on another connection/);
+  assert.match(second.logged.join(), /writes on another connection/);
+  assert.deepEqual(await second.rows(), []);
 });
 
 test("a worker survives when the server ends a session of Drizzle's pool just before its BEGIN", async t => {
@@ -416,4 +341,17 @@ test("a worker survives when the server ends a session of Drizzle's pool just be
   await eventually(async () => (await rows()).length);
   await worker.close().then(orm.close);
   assert.deepEqual(await rows(), ['a']);
+});
+
+test("Knex's transacting refuses a client of pg, which it would ignore", async t => {
+  const [{ row, rows }, orm] = [setUp(t), await open('knex', DATABASE_URL)];
+  t.after(() => orm.close());
+  await assert.rejects(transaction(pool, db => orm.insert(orm.root, row('a')).transacting(db)), /Use Knex's own transaction/);
+  assert.deepEqual(await rows(), []);
+});
+
+test("transaction refuses an ORM's root object", async t => {
+  const orm = await open('drizzle', DATABASE_URL);
+  t.after(() => orm.close());
+  await assert.rejects(transaction(orm.root, ignore), /straight to append/);
 });

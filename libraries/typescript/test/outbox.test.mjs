@@ -41,8 +41,26 @@ test('a refusal has its own type', async t => {
 });
 
 test('a payload that JSON would change is refused', async t => {
-  for (const payload of [Promise.resolve({}), { a: { then() {} } }, { a: { toOperationNode() {} } }, { a: new Map() }, { a: [NaN] }, '{"a":"\ud800"}']) {
+  const cyclic = {};
+  const values = [
+    { then() {} }, { toOperationNode() {} }, new Map(), [NaN], [undefined], 2 ** 60, new Error('a'), /a/, new Date(NaN), Buffer.from('a'),
+    new Uint8Array(1), new URLSearchParams('a=b'), Symbol('a'), () => 1, Object.assign(cyclic, { cyclic }),
+  ];
+  for (const payload of [Promise.resolve({}), ...values.map(a => ({ a })), '{"a":"\ud800"}']) {
     await assert.rejects(transaction(pool, db => append(db, newName(t), 'job.a', payload)), InvalidRequest);
+  }
+});
+
+test('a payload may have dates, instances of classes and members that are undefined', async t => {
+  const flow = newName(t);
+  const payload = new (class { at = new Date(0); link = new URL('https://example.com/'); note = undefined; })();
+  await transaction(pool, db => append(db, flow, 'job.a', payload));
+  assert.deepEqual((await readEvents(pool, flow))[0].payload, { at: '1970-01-01T00:00:00.000Z', link: 'https://example.com/' });
+});
+
+test('an ID that was made from a missing value is refused', async t => {
+  for (const [flow, eventId] of [[`order:${undefined}`], [`order-${null}`], [`order:${{}}`], [newName(t), `${undefined}-paid`]]) {
+    await assert.rejects(transaction(pool, db => append(db, flow, 'job.a', {}, { eventId })), /a part of it is missing/);
   }
 });
 

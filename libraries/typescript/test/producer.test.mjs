@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { test } from 'node:test';
 import * as inorder from 'inorder';
@@ -85,13 +84,12 @@ test('a wrong address is not taken for a new flow', async t => {
   await assert.rejects(new inorder.Producer(CONSUMER_URL).readFlow('A', 'order'), { name: 'Refused' });
 });
 
-test('big integers are exact over HTTP, and reading them as numbers warns', async t => {
+test('big integers are exact over HTTP, and reading them as numbers throws', async t => {
   const flow = newName(t);
   const payload = { id: 2n ** 53n + 1n, ['__proto__']: { small: 1 } };
   await producer.advance(flow, 'job.a', payload);
   assert.deepEqual((await producer.readEvents(flow, 0, { bigint: true }))[0].payload, payload);
 
-  const warned = once(process, 'warning');
-  assert.equal((await producer.readEvents(flow))[0].payload.id, 2 ** 53);
-  assert.match(String(await warned), /bigint: true/);
+  const [event] = await producer.readEvents(flow);
+  assert.throws(() => event.payload.id, /bigint: true/);
 });

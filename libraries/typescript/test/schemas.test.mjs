@@ -1,6 +1,5 @@
 // An append checks its payload as the producer does.
 import assert from 'node:assert/strict';
-import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { append, InvalidRequest, Producer, readEvents, transaction } from 'inorder';
@@ -29,7 +28,10 @@ test('append has the verdict of the producer in every case', async t => {
   await register(name, `{${cases.map(([schema], i) => `"e${i}":{"1":{"properties":{"v":${schema}}}}`)}}`);
 
   for (const [i, [schema, ...values]] of cases.entries()) {
-    for (const value of values) assert.equal(await verdict(name, `e${i}`, `{"v":${value.slice(1)}}`), value[0], `${schema} ${value}`);
+    for (const value of values) {
+      const text = value.slice(1).replace(/^(\d+)\*(.*)/, (_, count, item) => `[${Array(Number(count)).fill(item)}]`);
+      assert.equal(await verdict(name, `e${i}`, `{"v":${text}}`), value[0], `${schema} ${value}`);
+    }
   }
 });
 
@@ -84,23 +86,18 @@ test('a pattern that backtracks is given up', async t => {
   assert.equal(await verdict(name, 'paid', { v: `${'a'.repeat(100)}b` }), '-');
 });
 
-test('a schema that Ajv would misread is left to the consumer, with a warning', async t => {
+test('a schema that Ajv would misread is refused', async t => {
   const name = newName(t);
   await register(name, '{"paid":{"1":{"if":{"properties":{"a":true}},"unevaluatedProperties":false}}}');
-  const warned = once(process, 'warning');
 
-  assert.equal(await verdict(name, 'paid', { a: 1 }), '+');
-
-  assert.match((await warned)[0].message, /unevaluatedProperties/);
+  await assert.rejects(transaction(pool, db => append(db, name, `${name}.paid`, { a: 1 })), /unevaluatedProperties.*Producer/);
 });
 
-test('a role without the grant for validation appends with a warning', async t => {
+test('a role without the grant for validation is refused', async t => {
   const [name, appender] = [newName(t), new pg.Pool({ connectionString: DATABASE_URL.replace('user=app', 'user=appender') })];
   t.after(() => appender.end());
   await register(name, '{"paid":{"1":{"required":["n"]}}}');
-  const warned = once(process, 'warning');
 
-  assert.equal(await transaction(appender, db => append(db, name, `${name}.paid`, { n: 1 })), 1);
-
-  assert.match((await warned)[0].message, /GRANT EXECUTE ON FUNCTION "outbox".append_validated/);
+  await assert.rejects(transaction(appender, db => append(db, name, `${name}.paid`, { n: 1 })),
+    /GRANT EXECUTE ON FUNCTION "outbox".append_validated/);
 });

@@ -1,5 +1,6 @@
 // WorkerContract has the scenarios that the workers of all languages share.
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
 import { test } from 'node:test';
 import { trace } from '@opentelemetry/api';
 import { append, transaction, Worker } from 'inorder';
@@ -236,20 +237,49 @@ test('a take in the transaction of an application must be confirmed', async t =>
   await assert.rejects(transaction(pool, db => db.query('SELECT FROM inbox.take($1)', [name])), /took 1 events and confirmed 0/);
 });
 
-test('a big integer is exact on request, and otherwise rounded with one warning', async t => {
-  const { name, worker, add, runUntil, logged } = setUp(t);
-  const payload = { id: 2n ** 53n + 1n, list: [-(2n ** 64n), Number.MAX_SAFE_INTEGER, 0.1234567890123456], text: '12345678901234567890' };
+test('a number that JavaScript would round is exact on request, and otherwise throws when it is read', async t => {
+  const { name, worker, add, runUntil, failed } = setUp(t);
+  const payload = { id: 2n ** 53n + 1n, list: [-(2n ** 64n), Number.MAX_SAFE_INTEGER, 0.1 + 0.2], text: '12345678901234567890' };
   const seen = [];
   worker.on(`job.${name}.exact`, async event => seen.push(event.payload), { bigint: true });
-  worker.on(`job.${name}.rounded`, async event => seen.push(event.payload.id));
-  for (const kind of ['exact', 'rounded', 'rounded']) await add(kind, payload);
+  worker.on(`job.${name}.amount`, async event => {
+    assert.throws(() => event.payload.totals[0], /more digits.*event's json/);
+    seen.push([event.payload.count, event.payload.huge, event.json]);
+  });
+  worker.on(`job.${name}.rounded`, async event => seen.push(event.payload), { parse: ({ id }) => id });
+  const amount = '{"count":1.5,"huge":1000000000000000000000000,"totals":[1.123456789012345678]}';
+  await add('exact', payload);
+  await add('amount', amount);
+  await add('rounded', payload);
 
-  await runUntil(() => seen.length === 3);
+  await runUntil(() => failed('Pass the option { bigint: true }'));
 
-  assert.deepEqual(seen, [payload, 2 ** 53, 2 ** 53]);
-  assert.equal(logged.length, 1);
-  assert.match(logged[0], /rounded\. Pass the option \{ bigint: true \}/);
+  assert.deepEqual(seen, [payload, [1.5, 1e24, amount]]);
 });
+
+test('a handler gets a signal at its time limit, and can no longer write', async t => {
+  const { name, worker, add, runUntil, failed } = setUp(t, { timeLimitMs: 100 });
+  let late;
+  worker.on(`job.${name}.a`, (event, db, signal) => (late ??= once(signal, 'abort').then(() => db.query('SELECT 1'))));
+  await add('a');
+
+  await runUntil(() => failed('timeLimitMs of 100'));
+
+  await assert.rejects(late);
+});
+
+for (const [message, around] of Object.entries({
+  'in the hook': () => Promise.reject(new Error('in the hook')),
+  'in the handler': (event, run) => run().catch(() => undefined),
+  'must call its second argument': async () => undefined,
+})) {
+  test(`an event fails whatever its hook does: ${message}`, async t => {
+    const { name, worker, add, runUntil, failed } = setUp(t, { around });
+    worker.on(`job.${name}.a`, () => Promise.reject(new Error('in the handler')));
+    await add('a');
+    await runUntil(() => failed(message));
+  });
+}
 
 test('start leaves the signals alone, and close waits for the running handler', async t => {
   const { name, worker, add } = setUp(t);

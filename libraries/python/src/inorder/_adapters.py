@@ -1,8 +1,6 @@
 """One driver for each database library. None of them is imported before the application passes its connection."""
 
 import asyncio
-import gc
-import inspect
 import re
 import select
 import sys
@@ -12,13 +10,11 @@ from types import SimpleNamespace
 from typing import Any, cast
 from weakref import WeakKeyDictionary
 
-from ._awaiting import done, entered, finish
+from ._awaiting import done, entered
 from ._driver import RELEASE, SAVEPOINT, Driver, Native, Values
-from ._frameworks import note_django_use
-from ._late import note_use
 
 _PARAMETER = re.compile(r"(?<!:):(\w+)")
-_IDLE, _ACTIVE = 0, 1  # libpq's transaction statuses
+_IDLE = 0  # libpq's transaction status
 
 
 def _pyformat(sql: str) -> str:
@@ -34,24 +30,6 @@ class _Libpq(Native):
 
     def backend_pid(self) -> int:
         return int(self.db.info.backend_pid)
-
-
-class _CountedWait:
-    """Takes the place of the method in which a psycopg connection waits for the server."""
-
-    def __init__(self, wait: Callable[..., Any]) -> None:
-        self._wait, self._is_async, self.calls = wait, inspect.iscoroutinefunction(wait), 0
-
-    def __call__(self, *arguments: Any, **options: Any) -> Any:
-        call = self._count(arguments, options)
-        return call if self._is_async else finish(call)
-
-    async def _count(self, arguments: Any, options: Any) -> Any:
-        self.calls += 1
-        try:
-            return await done(self._wait(*arguments, **options))
-        finally:
-            self.calls -= 1
 
 
 class Psycopg(_Libpq):
@@ -91,29 +69,27 @@ class Psycopg(_Libpq):
 
         return await done(self.db.cursor(row_factory=scalar_row).execute(_pyformat(sql), values, prepare=False))
 
-    def transaction(self) -> AbstractAsyncContextManager[Any]:
-        return entered(self.db.transaction())
+    @asynccontextmanager
+    async def transaction(self) -> AsyncIterator[None]:
+        import psycopg
+
+        # After a statement of `connect`, such as SET LOCAL, the block is a mere savepoint.
+        is_savepoint = not self.is_idle()
+        async with entered(self.db.transaction()):
+            yield
+        if is_savepoint:
+            try:
+                await done(self.db.commit())
+            except psycopg.ProgrammingError as error:
+                if error.sqlstate:  # Otherwise, `connect` has a block of its own, whose end commits.
+                    raise
 
     def reading(self) -> AbstractAsyncContextManager[Any]:
         # After a read that began a transaction, the caller's next block would be a mere savepoint.
-        return self._own_transaction() if self.is_idle() and not self.db.autocommit else nullcontext()
-
-    @asynccontextmanager
-    async def _own_transaction(self) -> AsyncIterator[None]:
-        async with self.transaction() as block:
-            block.is_inorders_read = True  # The caller's pending appends do not belong to it.
-            yield
+        return self.transaction() if self.is_idle() and not self.db.autocommit else nullcontext()
 
     def exclusive(self) -> AbstractAsyncContextManager[Any]:
         return self._locks.setdefault(self.db, asyncio.Lock()) if self.is_async else nullcontext()
-
-    def is_waiting(self) -> bool:
-        # The status alone is also active while a handler works through the rows of `stream`.
-        return bool(self.db.wait.calls and self.db.info.transaction_status == _ACTIVE)
-
-    def observe(self) -> None:
-        if not isinstance(self.db.wait, _CountedWait):
-            self.db.wait = _CountedWait(self.db.wait)
 
     def on_notice(self, receive: Callable[[str], object]) -> None:
         self.db.add_notice_handler(lambda notice: receive(notice.message_primary))
@@ -151,9 +127,6 @@ class Psycopg2(_Libpq):
             raise
         self.db.commit()
 
-    def is_waiting(self) -> bool:
-        return bool(self.db.info.transaction_status == _ACTIVE)
-
     def on_notice(self, receive: Callable[[str], object]) -> None:
         self.db.notices = SimpleNamespace(append=lambda notice: receive(notice.partition(":")[2].strip()))
 
@@ -190,10 +163,6 @@ class Asyncpg(Native):
 
     def backend_pid(self) -> int:
         return int(self.db.get_server_pid())
-
-    def is_waiting(self) -> bool:
-        # The protocol's future for the response is an attribute that only C code can name.
-        return any(asyncio.isfuture(each) and not each.done() for each in gc.get_referents(self.db._protocol))
 
     def on_notice(self, receive: Callable[[str], object]) -> None:
         self.db.add_log_listener(lambda _, notice: receive(notice.message))
@@ -235,6 +204,14 @@ class SqlAlchemy(Driver):
         if self.db.in_transaction():
             raise TypeError("connect must not begin a transaction; pass a sessionmaker or engine.connect")
         return entered(self.db.begin())
+
+    async def flush(self) -> None:
+        if hasattr(self.db, "flush"):
+            await done(self.db.flush())
+
+    def forget(self) -> None:
+        if hasattr(self.db, "flush"):
+            self.db.expunge_all()
 
     async def _pooled(self) -> Any:
         connection = await self._connection()
@@ -284,7 +261,12 @@ class Django(Driver):
 
 def is_in_test_case_only(db: Any) -> bool:
     """Returns whether Django's connection is in a transaction that would not exist outside a `TestCase`."""
-    return bool(db.atomic_blocks) and all(block._from_testcase for block in db.atomic_blocks)
+    return bool(db.atomic_blocks) and not atomic_depth(db)
+
+
+def atomic_depth(db: Any) -> int:
+    """Counts the open `atomic` blocks of Django's connection, except those of a `TestCase`."""
+    return sum(not block._from_testcase for block in db.atomic_blocks)
 
 
 _ADAPTERS: list[tuple[str, str, type[Driver]]] = [
@@ -323,5 +305,4 @@ def driver_for(db: Any, *, is_async: bool) -> Driver:
         raise TypeError("Django's transactions block; call a function with atomic() and append in sync_to_async")
     if is_async and not driver.is_async:
         raise TypeError(f"{type(db)} blocks, so it needs a function without _async, or Worker")
-    (note_django_use if isinstance(driver, Django) else note_use)(driver.db)
     return driver

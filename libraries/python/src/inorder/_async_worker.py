@@ -1,10 +1,10 @@
 import asyncio
 import inspect
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Coroutine, Iterator
 from contextlib import AbstractAsyncContextManager, contextmanager, suppress
 from typing import Any, Self, Unpack
 
-from ._base_worker import BaseWorker, Job, Run, Settings
+from ._base_worker import BaseWorker, Job, Run, Settings, T
 from ._calls import log
 from ._connections import connections_to
 from ._events import Event
@@ -97,6 +97,12 @@ class AsyncWorker(BaseWorker):
 
     def _spawn(self, job: Job, run: Run) -> asyncio.Task[None]:
         return asyncio.create_task(job(run), name=f"inorder {self.subscription}")
+
+    async def _isolated(self, work: Coroutine[Any, Any, T]) -> T:
+        return await asyncio.create_task(work)
+
+    def _canceller(self) -> Callable[[], object]:
+        return task.cancel if (task := asyncio.current_task()) else super()._canceller()
 
     async def _wait(self, flag: Any, seconds: float) -> bool:
         if seconds:

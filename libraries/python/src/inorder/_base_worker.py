@@ -1,6 +1,7 @@
 """What a worker does, whether its jobs run on threads or as tasks."""
 
 import asyncio
+import random
 import re
 import threading
 import time
@@ -9,19 +10,23 @@ from abc import ABC, abstractmethod
 from collections.abc import AsyncIterator, Callable, Coroutine
 from contextlib import AbstractContextManager, asynccontextmanager, suppress
 from dataclasses import dataclass, field
-from typing import Any, Literal, TypedDict, Unpack
+from functools import partial
+from typing import Any, Literal, TypedDict, TypeVar, Unpack
 
-from ._adapters import driver_for
+from ._awaiting import entered
 from ._calls import Call, log
-from ._connections import Connections, borrow
+from ._connections import Connections, Rollback, borrow
 from ._driver import Driver, Native
 from ._events import Event
-from ._frameworks import observe_frameworks
 from ._handlers import EVENT, Handlers
 from ._sql import guarded, query, quoted, sqlstate
-from ._watchdog import MARK, PROBE_INTERVAL, Watchdog
+from ._sqlalchemy_events import listen_to_sqlalchemy
+from ._watchdog import MARK, RESPONSE_TIMEOUT, Lease, Watchdog
 
-_TAKE = "SELECT * FROM {0}.take_with_context(:name, CAST(:size AS integer)), {0}.replay_of(flow_id, seq)"
+# The two settings are arguments of the consumer's subscription_take.
+_TAKE = """SELECT * FROM {0}.take_with_context(
+    CASE WHEN set_config('inorder.retakes', :retakes, true) || set_config('inorder.event', :event, true) IS NOT NULL
+    THEN CAST(:name AS text) END, CAST(:size AS integer)), {0}.replay_of(flow_id, seq)"""
 _AS_JSON = f"""SELECT to_json(event)::text FROM (
     SELECT source, flow_id, seq, event_id, kind, schema, NULL AS payload, payload::text AS json,
         committed_at, traceparent, attempt, is_history, replayed_at
@@ -31,16 +36,24 @@ _MAY_CALL = "SELECT has_function_privilege(to_regprocedure(:function), 'EXECUTE'
 # The setting says that this worker renews its kinds, so that those which no worker has any more are removed.
 _SUBSCRIBE = f"SELECT {{}}.subscribe(:name, :kinds{{}}) FROM {MARK}, set_config('inorder.worker', :state, true)"
 _CHECK_KINDS = f"SELECT {{}}.check_kinds(:name, :kinds) FROM {MARK}"
-_NO_SUBSCRIPTION = "42704"
-_SERIALIZATION_FAILURE = "40001"
+_NO_SUBSCRIPTION, _LOCK_TIMEOUT, _SERIALIZATION_FAILURE, _DEADLOCK = "42704", "55P03", "40001", "40P01"
+_CONFLICT_RETRIES = 4
 _SUBSCRIBE_TIMEOUT = 60
+_LISTEN_INTERVAL = 5
+_ABANDONED_LIMIT = 256
 _NO_RESPONSE = f"subscribe got no response in {_SUBSCRIBE_TIMEOUT} s; it waits for a lock, or its session is lost"
-_REPLACED_LIMIT = 32
+_LOST = "A statement or a commit got no response in time; a proxy may have lost its session"
+_NO_CONNECTION = f"connect has not returned for {RESPONSE_TIMEOUT} s; its pool is exhausted, or checks a lost connection"
+_TOO_SLOW = (
+    "The handler did not finish within its time_limit of {} s. It is slow or hangs, waits for a connection of a pool that"
+    " is used up, or has lost its session"
+)
 _DJANGO_WRITE = (
-    "Django's connection is not in the event's transaction, so a retry or a crash would repeat this write or hook."
+    "Django's connection is not in the event's transaction, so a retry or a crash would repeat this write."
     " Use inorder.django.Worker, or write through the handler's db"
 )
 
+T = TypeVar("T")
 Flag = threading.Event | asyncio.Event
 Job = Callable[["Run"], Coroutine[Any, Any, None]]
 
@@ -52,14 +65,17 @@ class Settings(TypedDict, total=False):
     batch_size: int
     poll_interval: float
     shutdown_timeout: float
+    time_limit: float
+    around: Callable[[Event[Any]], Any] | None
     start: Literal["beginning", "now"] | None
     formerly: str | None
     inbox: str
 
 
 _DEFAULTS = Settings(
-    concurrency=1, batch_size=1, poll_interval=0.5, shutdown_timeout=20, start=None, formerly=None, inbox="inbox"
-)
+    concurrency=1, batch_size=1, poll_interval=0.5, shutdown_timeout=20, time_limit=60, around=None, start=None,
+    formerly=None, inbox="inbox",
+)  # fmt: skip
 
 
 @dataclass
@@ -69,15 +85,24 @@ class Run:
     stopping: Flag
     woken: Flag
     jobs: list[tuple[Job, Any]] = field(default_factory=list)  # each with its thread or task
-    replaced: int = 0
+    abandoned: int = 0  # the jobs that have exceeded a time limit, and have not yet returned
+    overdue: list[Event[Any]] = field(default_factory=list)  # their events, whose failure another job records
+
+
+def _is_conflict(error: BaseException) -> bool:
+    return sqlstate(error) in (_SERIALIZATION_FAILURE, _DEADLOCK)
+
+
+def _request_for(event: Event[Any]) -> str:
+    return f"{event.seq} {event.source or ''} {event.flow_id}"
 
 
 def _log_notice(message: str) -> None:
     log.warning("%s", message)
 
 
-class _Replaced(BaseException):
-    """Ends a job that waited so long for a connection that another has taken its place, or that is cancelled."""
+class _Revoked(BaseException):
+    """Ends a transaction that has exceeded a time limit, or whose worker has stopped."""
 
 
 class BaseWorker(Handlers, ABC):
@@ -95,11 +120,15 @@ class BaseWorker(Handlers, ABC):
         concurrency, batch_size, poll_interval = given["concurrency"], given["batch_size"], given["poll_interval"]
         if not (1 <= concurrency <= 256 and 1 <= batch_size <= 1000 and 0 < poll_interval <= 3600):
             raise ValueError("concurrency must be 1 to 256, batch_size 1 to 1000, and poll_interval up to 3600 seconds")
+        if not 0 < given["time_limit"] <= 86_400:
+            raise ValueError(f"time_limit is {given['time_limit']}, but must be above 0 and up to 86400 seconds")
         quoted(given["inbox"])
         self._own, self._connect = own, connect or own
-        self._watchdog = Watchdog(own, self._report, self._timer)
+        self._watchdog = Watchdog(own, self._timer)
         self._run = self._new_run()
         self._suspects = 0  # This many events are taken singly, to find the one that failed a batch.
+        self._retakes = 0  # This many takes may get an event whose worker has rolled back without recording a failure.
+        self._subscribing = threading.Lock()
         self._must_subscribe, self._subscribed_at = True, 0.0
         self._unreached: RuntimeError | None = None  # It names the handlers that no event can reach.
 
@@ -122,6 +151,14 @@ class BaseWorker(Handlers, ABC):
     def _timer(self, seconds: float, action: Callable[[], None]) -> AbstractContextManager[None]:
         """Runs the action if the block takes that long."""
 
+    @abstractmethod
+    async def _isolated(self, work: Coroutine[Any, Any, T]) -> T:
+        """Runs the work with its own copy of the context variables."""
+
+    def _canceller(self) -> Callable[[], object]:
+        """Returns a function that interrupts the caller, if that is possible."""
+        return lambda: None
+
     def _is_interruption(self, error: BaseException) -> bool:
         """Returns whether the error is meant for the worker. A handler's sys.exit only fails its event."""
         return False
@@ -132,8 +169,8 @@ class BaseWorker(Handlers, ABC):
         if self._run.jobs:
             self._run = self._new_run()
         self._is_running, self._must_subscribe, self._subscribed_at = True, True, 0.0
-        self._outage, self._stopped = None, []
-        observe_frameworks()
+        self.outage, self._retakes = None, self._settings["concurrency"]
+        listen_to_sqlalchemy()
         for job in [self._listen, self._watch] + [self._work] * self._settings["concurrency"]:
             self._run.jobs.append((job, self._spawn(job, self._run)))
 
@@ -142,40 +179,54 @@ class BaseWorker(Handlers, ABC):
         while not await self._wait(run.stopping, backoff):
             try:
                 run.woken.clear()
-                if self._must_subscribe:
-                    await self._subscribe()
-                is_idle = not await self._handle_batch()
+                await self._fail_overdue(run)
+                if self._must_subscribe and not await self._subscribe():
+                    backoff = 0.05
+                    continue
+                is_idle = not await self._isolated(self._handle_batch())
                 # This renews the kinds, and a pooler can hide a restore or a failover.
                 if time.monotonic() > self._subscribed_at + (5 if self._unreached else 60):
                     await self._subscribe()
-                if self._outage and self._outage is not self._unreached and not self._stopped:
+                if self.outage and self.outage is not self._unreached:
                     log.warning("%s: takes events again", self.subscription)
-                self._outage, backoff = self._unreached, 0
+                self.outage, backoff = self._unreached, 0
                 if is_idle and not run.stopping.is_set():
                     await self._wait(run.woken, self._settings["poll_interval"])
-            except _Replaced:
-                run.replaced -= 1
-                return
+            except _Revoked:
+                run.abandoned -= 1
+                if run.abandoned < _ABANDONED_LIMIT:
+                    return
             except Exception as error:  # noqa: BLE001 - every outage is retried
                 self._report(error)
+                self._retakes = self._settings["concurrency"]
                 backoff = min(max(2 * backoff, 0.1), 5)
 
     def _report(self, error: BaseException) -> None:
-        if str(error) != str(self._outage):
+        if str(error) != str(self.outage):
             log.error("%s: cannot take events, and will retry: %s", self.subscription, str(error) or repr(error))
         # An outage may be a restore, which undoes kinds. A missing subscription alone was deleted on purpose.
         self._must_subscribe |= not (self._subscribed_at and sqlstate(error) == _NO_SUBSCRIPTION)
-        self._outage = error
+        self.outage = error
 
-    async def _subscribe(self) -> None:
-        async with self._own.single() as own:
-            own.on_notice(_log_notice)
-            with self._watchdog.lease(own) as lease:
-                if (await query(own, _MAY_CALL, function=f"{self._inbox}.subscribe(text, text[], text)"))[0]:
-                    await self._call_subscribe(own, lease.mark, "starting" if self._must_subscribe else "running")
-                if (await query(own, _MAY_CALL, function=f"{self._inbox}.check_kinds(text, text[])"))[0]:
-                    await self._check_kinds(own, lease.mark)
-        self._must_subscribe, self._subscribed_at = False, time.monotonic()
+    def _report_loss(self, _: Lease) -> None:
+        self._report(ConnectionError(_LOST))
+
+    async def _subscribe(self) -> bool:
+        """Returns False if another job is doing it."""
+        if not self._subscribing.acquire(blocking=False):
+            return False
+        try:
+            async with self._own.single() as own:
+                own.on_notice(_log_notice)
+                with self._watchdog.lease(self._report_loss, own, _SUBSCRIBE_TIMEOUT) as lease:
+                    if (await query(own, _MAY_CALL, function=f"{self._inbox}.subscribe(text, text[], text)"))[0]:
+                        await self._call_subscribe(own, lease.mark, "starting" if self._must_subscribe else "running")
+                    if (await query(own, _MAY_CALL, function=f"{self._inbox}.check_kinds(text, text[])"))[0]:
+                        await self._check_kinds(own, lease.mark)
+            self._must_subscribe, self._subscribed_at = False, time.monotonic()
+        finally:
+            self._subscribing.release()
+        return True
 
     async def _check_kinds(self, own: Native, mark: int) -> None:
         values = {"name": self.subscription, "kinds": list(self._routes)}
@@ -184,7 +235,7 @@ class BaseWorker(Handlers, ABC):
             self._unreached = None
         elif fault != str(self._unreached):
             log.error("%s: %s", self.subscription, fault)
-            self._unreached = self._outage = RuntimeError(fault)
+            self._unreached = self.outage = RuntimeError(fault)
 
     async def _subscribe_now(self) -> None:
         """The watchdog runs only after a start, so this call has a time limit instead."""
@@ -213,96 +264,165 @@ class BaseWorker(Handlers, ABC):
 
     async def _handle_batch(self) -> bool:
         """Returns whether there were events."""
-        size = 1 if self._is_external or self._suspects > 0 else self._settings["batch_size"]
+        is_single = self._is_external or self._settings["around"] or self._suspects > 0
+        values = {"name": self.subscription, "size": 1 if is_single else self._settings["batch_size"]}
+        values["retakes"] = "on" if self._retakes > 0 or self._suspects > 0 else "off"
+        self._retakes = max(0, self._retakes - 1)
         events: list[Event[Any]] = []
         try:
-            has_appended = await self._transact(_TAKE.format(self._inbox), events, name=self.subscription, size=size)
+            has_found = await self._handle_next(_TAKE.format(self._inbox), values, events)
         except BaseException as error:
-            if not events or self._is_interruption(error):
+            if not events and _is_conflict(error):
+                return False
+            if not events or isinstance(error, _Revoked) or self._is_interruption(error):
                 raise
-            await self._fail(events, error)
-        else:
-            self._suspects = max(0, self._suspects - len(events))
-            if has_appended:
-                with suppress(Exception):  # The producer polls too.
-                    async with self._transaction() as (_, driver, _):
-                        await query(driver, "NOTIFY inorder_outbox")
-        return bool(events)
+            if len(events) > 1:
+                log.warning("%s: retries a batch of %d events singly after %r", self.subscription, len(events), error)
+                self._suspects = len(events)
+                return True
+            await self._fail(events[0], error)
+            has_found = True
+        self._suspects = max(0, self._suspects - len(events))
+        return has_found
 
-    async def _transact(self, take: str, events: list[Event[Any]], /, **values: object) -> bool:
-        """Handles what `take` returns in one transaction, and returns whether a handler has appended.
+    async def _handle_next(self, take: str, values: dict[str, object], events: list[Event[Any]]) -> bool:
+        """Handles what `take` returns, and leaves that in `events` even if it raises. Returns whether it found any."""
+        if not (around := self._settings["around"]):
+            await self._transact(take, values | {"event": ""}, events)
+            return bool(events)
+        with suppress(Rollback):
+            async with self._transaction() as (_, driver, lease):
+                events += await self._take(driver, lease, take, values | {"event": "look"})
+                raise Rollback
+        if not events:
+            return False
+        failure = None
+        async with entered(around(events[0])):
+            try:
+                await self._transact(take, values | {"event": _request_for(events[0])}, events)
+            except BaseException as error:
+                failure = error
+                raise
+        if failure:  # The hook has swallowed it.
+            raise failure
+        return True
 
-        It adds the events to the list as soon as they are taken, and raises a handler's error.
-        """
-        async with self._transaction() as (db, driver, mark), guarded(driver):
-            events += map(EVENT.validate_json, await query(driver, _AS_JSON.format(take), mark=mark, **values))
-            appends = [await self._handle(event, db, driver) for event in events]
-        return any(appends)
+    async def _transact(self, take: str, values: dict[str, object], events: list[Event[Any]]) -> None:
+        for retries in range(_CONFLICT_RETRIES + 1):
+            events.clear()
+            try:
+                has_appended = await self._take_and_handle(take, values, events)
+                break
+            except Exception as error:
+                if retries == _CONFLICT_RETRIES or not _is_conflict(error):
+                    raise
+            values = values | {"retakes": "on"}
+            await self._wait(self._run.stopping, random.uniform(0, 0.01 * retries))
+        if has_appended and self._is_running:
+            with suppress(Exception):  # The producer polls too.
+                async with self._transaction() as (_, driver, _):
+                    await query(driver, "NOTIFY inorder_outbox")
+
+    async def _take_and_handle(self, take: str, values: dict[str, object], events: list[Event[Any]]) -> bool:
+        """Returns whether a handler has appended."""
+        has_appended, time_limit = False, self._settings["time_limit"]
+        async with self._transaction() as (db, driver, lease):
+            async with guarded(driver, takes=True, resets=self._connect is self._own):
+                taken = await self._take(driver, lease, take, values)
+                if taken and values["event"] not in ("", _request_for(taken[0])):
+                    raise RuntimeError("The setting around needs a node of release 0.6 or later")
+                events += taken
+                for event in taken:
+                    if event is not taken[0]:
+                        driver.forget()
+                    lease.renew(time_limit, event)
+                    has_appended |= await self._handle(event, db, driver)
+                    if lease.is_revoked:
+                        raise _Revoked
+            lease.renew(max(time_limit, RESPONSE_TIMEOUT) if taken else RESPONSE_TIMEOUT)
+        return has_appended
+
+    async def _take(self, driver: Driver, lease: Lease, take: str, values: dict[str, object]) -> list[Event[Any]]:
+        return list(map(EVENT.validate_json, await query(driver, _AS_JSON.format(take), mark=lease.mark, **values)))
 
     async def _transact_once(self, take: str, values: dict[str, object]) -> list[Event[Any]]:
         events: list[Event[Any]] = []
         try:
-            await self._transact(take, events, **values)
+            await self._isolated(self._handle_next(take, values, events))
         finally:
             await self._own.close()
         return events
 
     @asynccontextmanager
-    async def _transaction(self) -> AsyncIterator[tuple[Any, Driver, int]]:
-        """Yields the handlers' `db`, its driver, and the value for the watchdog's mark."""
-        with self._watchdog.lease(replace=self._replace) as lease:
-            try:
-                async with borrow(self._connect, is_async=self._is_async) as db:
-                    driver = driver_for(db, is_async=self._is_async)
+    async def _transaction(self) -> AsyncIterator[tuple[Any, Driver, Lease]]:
+        """Yields the handlers' `db`, its driver, and the lease that limits its time."""
+        try:
+            with self._watchdog.lease(partial(self._abandon, self._run, self._canceller())) as lease:
+                async with borrow(self._connect, is_async=self._is_async) as (db, driver):
                     if isinstance(driver, Native):  # Its BEGIN already waits for the server.
-                        lease.attach(await driver.native())
+                        lease.native = await driver.native()
                     async with driver.transaction():
-                        lease.attach(await driver.native())
-                        if lease.is_replaced:
-                            raise _Replaced
-                        yield db, driver, lease.mark
-                        if lease.is_replaced:
-                            raise _Replaced
-            except Exception as error:
-                if lease.is_replaced:
-                    raise _Replaced from error
-                raise
+                        lease.native = await driver.native()
+                        if lease.is_revoked:
+                            raise _Revoked
+                        lease.renew(RESPONSE_TIMEOUT)
+                        yield db, driver, lease
+                        if lease.is_revoked:
+                            raise _Revoked
+        finally:
+            if lease.is_revoked:
+                raise _Revoked
 
-    def _replace(self) -> bool:
-        if self._run.replaced >= _REPLACED_LIMIT:
-            return False
-        self._run.replaced += 1
-        self._run.jobs.append((self._work, self._spawn(self._work, self._run)))
-        return True
+    def _abandon(self, run: Run, cancel: Callable[[], object], lease: Lease) -> None:
+        """Lets a new job go on in the place of one that has exceeded a time limit, and may never return."""
+        cancel()
+        if lease.event:
+            run.overdue.append(lease.event)
+        else:
+            self._report(ConnectionError(_LOST if lease.native else _NO_CONNECTION))
+        run.abandoned += 1
+        if run.abandoned > _ABANDONED_LIMIT:
+            self._report(RuntimeError(f"{_ABANDONED_LIMIT} calls have exceeded their time limit, and never returned"))
+        else:
+            running = [(job, it) for job, it in run.jobs if (it.is_alive() if hasattr(it, "join") else not it.done())]
+            run.jobs = [*running, (self._work, self._spawn(self._work, run))]
 
-    async def _fail(self, events: list[Event[Any]], error: BaseException) -> None:
-        if len(events) > 1:
-            log.warning("%s: retries a batch of %d events singly after %r", self.subscription, len(events), error)
-            self._suspects = len(events)
-            return
-        [event] = events
+    async def _fail_overdue(self, run: Run) -> None:
+        with suppress(IndexError):
+            while True:
+                await self._fail(run.overdue.pop(), TimeoutError(_TOO_SLOW.format(self._settings["time_limit"])))
+
+    async def _fail(self, event: Event[Any], error: BaseException) -> None:
+        """Records a failure on a new connection, because the handler may have used up its pool."""
         log.error("%s: seq %d of flow %r failed", self.subscription, event.seq, event.flow_id, exc_info=error)
         text = re.sub("[\0-\x1f\x7f-\x9f\ud800-\udfff]+", " ", f"{type(error).__name__}: {error}"[:1000])
         # The innermost frame comes first, because the consumer keeps only the beginning.
         for frame in reversed(traceback.extract_tb(error.__traceback__)):
             text += f"\n  at {frame.name} ({frame.filename!r}, line {frame.lineno})"
         values = {"name": self.subscription, "flow_id": event.flow_id, "seq": event.seq, "source": event.source}
-        async with self._transaction() as (_, driver, _):
-            await query(driver, "SET LOCAL lock_timeout = '5s'")  # Another worker may have taken the event by now.
-            await query(driver, _FAIL.format(self._inbox), error=text, **values)
+        async with self._own.single() as own:
+            with self._watchdog.lease(self._report_loss, own):
+                await query(own, "BEGIN ISOLATION LEVEL READ COMMITTED")
+                await query(own, "SET LOCAL lock_timeout = '5s'")
+                try:
+                    await query(own, _FAIL.format(self._inbox), error=text, **values)
+                except Exception as refusal:
+                    if sqlstate(refusal) != _LOCK_TIMEOUT:  # A worker in plain SQL may have taken the event by now.
+                        raise
+                await query(own, "COMMIT")
 
     async def _watch(self, run: Run) -> None:
         while not await self._wait(run.stopping, 1):
             try:
                 await self._watchdog.check()
-            except Exception as error:  # noqa: BLE001 - a connection waits, and the server cannot be asked why
+            except Exception as error:  # noqa: BLE001 - a session cannot be ended
                 self._report(error)
 
     async def _listen(self, run: Run) -> None:
         while not run.stopping.is_set():
             with suppress(Exception):  # Polling covers a lost wake-up, and the other jobs report an outage.
                 async with self._own.single() as own:
-                    with self._watchdog.lease(own):
+                    with self._watchdog.lease(self._report_loss, own):
                         if await query(own, "SELECT pg_backend_pid()") != [own.backend_pid()]:
                             return  # A pooler would lend the listening session to other clients.
                     with suppress(Exception):
@@ -317,18 +437,15 @@ class BaseWorker(Handlers, ABC):
 
         listened_at = 0.0
         while not run.stopping.is_set():
-            if not listened_at or time.monotonic() > listened_at + PROBE_INTERVAL:
-                with self._watchdog.lease(own):
+            if not listened_at or time.monotonic() > listened_at + _LISTEN_INTERVAL:
+                with self._watchdog.lease(self._report_loss, own):
                     await own.listen(receive)
                 if not listened_at:
                     run.woken.set()
                 listened_at = time.monotonic()
             await own.notifications(0.25, receive)
 
-    def _database(self) -> str:
-        return self._own.database()
-
     def _on_other_write(self, call: Call, library: str, database: str) -> None:
-        if library == "Django" and database == self._database() and not call.is_over:
+        if library == "Django" and database == self._own.database():
             call.refuse(_DJANGO_WRITE)
         super()._on_other_write(call, library, database)

@@ -2,75 +2,59 @@
 
 import asyncio
 import logging
+import re
 import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
-from dataclasses import dataclass, field
-from functools import lru_cache
+from dataclasses import dataclass
 from typing import Any
-from weakref import WeakKeyDictionary
 
 from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
 
 log = logging.getLogger("inorder")
 W3C = TraceContextTextMapPropagator()
-
-
-@lru_cache(maxsize=1000)
-def warn_once(message: str, level: int = logging.WARNING) -> None:
-    log.log(level, "%s", message)
+WRITE = re.compile(
+    r"(?:\s|/\*[^*]*\*/|--[^\n]*\n)*(?:WITH\b[^']*?[()]\s*)?"
+    r"(?:INSERT\s+INTO|UPDATE|DELETE\s+FROM|MERGE\s+INTO|TRUNCATE|COPY\s+[^\s(]+\s*(?:\([^)]*\)\s*)?FROM)\s",
+    re.IGNORECASE,
+)
 
 
 @dataclass
 class Call:
     """One call of a handler."""
 
-    name: str  # It names the subscription and the event in the log.
     traceparent: str | None
     db: Any
     connection: Any
     on_other_write: Callable[["Call", str, str], None]  # It gets the library, and the database's name.
-    on_late_use: Callable[[], None]  # It stops the handler.
     is_external: bool
     blocked_thread: int | None  # The thread that waits for the handler, unless that runs on the application's loop
-    must_await_all: bool  # Whether a coroutine that is never awaited fails the event even if it does not have `db`
-    own_loop: asyncio.AbstractEventLoop | None = None  # A loop that ends with the call
+    own_loop: asyncio.AbstractEventLoop | None = None  # A loop that ends with the call, and runs on another thread
     mistake: Exception | None = None  # This fails the event even if the handler catches it.
-    tasks: list[asyncio.Task[Any]] = field(default_factory=list)
-    gathers: list[asyncio.Future[Any]] = field(default_factory=list)  # These take over their tasks' errors.
-    threads: list[list[Any]] = field(default_factory=list)  # each thread or future, with its arguments
-    other_connections: set[int] = field(default_factory=set)  # the IDs of those that it has written on
     has_appended: bool = False
     is_over: bool = False
-    has_failed: bool = False
 
-    def note_write(self, connection: Any, library: str, database: str) -> None:
-        # After the call, a pool may lend the same connection to a task that the handler has started.
-        if self.is_over or _id(connection) != _id(self.connection):
-            self.other_connections.add(_id(connection))
+    def check_write(self, connection: Any, library: str, database: str) -> None:
+        """Is called before a write, and raises if the handler may not make it on that connection."""
+        if _identity(connection) is not _identity(self.connection):
             self.on_other_write(self, library, database)
 
-    def note_driver_write(self, connection: Any, library: str) -> None:
-        if _id(connection) not in self.other_connections:  # A framework above the driver has the better remedy.
-            self.note_write(connection, library, "")
-
     def is_on_own_loop(self) -> bool:
-        """Returns whether the running loop ends with the call. The handler may have started it, as with asyncio.run."""
-        loop = asyncio._get_running_loop()
-        return bool(loop and (loop is self.own_loop or threading.get_ident() == self.blocked_thread))
+        """Returns whether the running loop ends with the call. Call it only on a loop."""
+        return threading.get_ident() == self.blocked_thread or asyncio.get_running_loop() is self.own_loop
 
     def refuse(self, message: str) -> None:
         self.mistake = RuntimeError(message)
         raise self.mistake
 
 
-def _id(connection: Any) -> int:
-    return id(getattr(connection, "pgconn", connection))  # Instrumentation may have wrapped psycopg's.
+def _identity(connection: Any) -> object:
+    return getattr(connection, "pgconn", connection)  # Instrumentation may have wrapped psycopg's.
 
 
 _running: ContextVar[Call | None] = ContextVar("inorder_call", default=None)
-starters: WeakKeyDictionary[Any, Call | None] = WeakKeyDictionary()  # of the threads and futures that calls have started
 
 
 @contextmanager
@@ -81,21 +65,8 @@ def running(call: Call) -> Iterator[None]:
     finally:
         call.is_over = True  # A task that it has started keeps the context.
         _running.reset(token)
-        # asyncio logs a task's later error only once nothing refers to the task, and `starters` must not keep threads.
-        call.tasks, call.gathers, call.threads = [], [], []
-        mistake, call.mistake = call.mistake, None  # Its traceback may have a thread too.
-    if mistake:
-        raise mistake
-
-
-def originating_call() -> Call | None:
-    """Returns the call that runs this code, or that has started its task or thread and may be over."""
-    return _running.get()
-
-
-def writing_call() -> Call | None:
-    """Also covers a thread or executor job without the call's context. Such a thread may also serve later calls."""
-    return _running.get() or starters.get(threading.current_thread())
+    if call.mistake:
+        raise call.mistake
 
 
 def current_call() -> Call | None:

@@ -9,14 +9,16 @@ from contextlib import asynccontextmanager, suppress
 from typing import Any
 from urllib.parse import unquote, urlsplit
 
-from ._adapters import native_for
+from ._adapters import driver_for, native_for
 from ._awaiting import done, entered
-from ._driver import Native
-from ._frameworks import observe_frameworks
-from ._late import borrowed, note_closed
+from ._driver import Driver, Native
 
 # Without these, a server that vanishes would hold a worker for hours.
 TIMEOUTS = {"connect_timeout": 10, "keepalives_idle": 30, "keepalives_interval": 10, "tcp_user_timeout": 60_000}
+
+
+class Rollback(BaseException):
+    """Ends a transaction in which no handler has run."""
 
 
 class Connections(ABC):
@@ -44,7 +46,7 @@ class Connections(ABC):
         try:
             yield native_for(db)
         finally:
-            await _close(db)
+            await native_for(db).close()
 
     @asynccontextmanager
     async def __call__(self) -> AsyncIterator[Any]:
@@ -63,30 +65,31 @@ class Connections(ABC):
     async def close(self) -> None:
         with suppress(IndexError):
             while True:
-                await _close(self._idle.pop())
+                await native_for(self._idle.pop()).close()
 
 
 @asynccontextmanager
-async def borrow(connect: Callable[[], Any], *, is_async: bool) -> AsyncIterator[Any]:
-    """Lends a connection or session from the package's `Connections`, or from the application's `connect`."""
-    observe_frameworks()
+async def borrow(connect: Callable[[], Any], *, is_async: bool) -> AsyncIterator[tuple[Any, Driver]]:
+    """Lends a connection or session with its driver, from the package's `Connections` or the application's `connect`."""
     manager = connect()
     if not isinstance(connect, Connections) and not hasattr(manager, "__aenter__" if is_async else "__enter__"):
         raise TypeError(
             f"connect returned {type(manager)}, but must return a context manager: a blocking one for Worker and"
             " receive, or an asynchronous one for AsyncWorker and receive_async"
         )
-    # A sessionmaker and an engine make a new object each time. A scoped session or another function may not.
-    is_new = str(getattr(connect, "__module__", "")).startswith("sqlalchemy.") and not hasattr(connect, "registry")
     async with entered(manager) as db:
-        with borrowed(db, is_private=is_new or isinstance(connect, Connections)):
-            yield db
-    if getattr(db, "closed", False) or (hasattr(type(db), "_protocol") and db.is_closed()):
-        note_closed(db)
-
-
-async def _close(db: Any) -> None:
-    await done(getattr(db, "terminate", db.close)())  # asyncpg's `close` waits for the server.
+        driver = driver_for(db, is_async=is_async)
+        is_pooled = isinstance(connect, Connections) or hasattr(getattr(connect, "__self__", None), "close")
+        try:
+            yield db, driver
+        except Rollback:
+            raise
+        except BaseException:
+            # When one part of a `gather` or `map` fails, the others run on, and must not write for the next borrower.
+            if is_pooled and isinstance(driver, Native):
+                with suppress(Exception):  # It is closed already.
+                    await driver.close()
+            raise
 
 
 def connections_to(url: str, *, is_async: bool) -> Connections:

@@ -4,9 +4,8 @@ import re
 import time
 from typing import Any
 
-from ._calls import warn_once
 from ._driver import Driver
-from ._errors import InvalidRequest
+from ._errors import InorderError, InvalidRequest
 from ._schemas import faults
 from ._sql import query, query_in_savepoint
 
@@ -20,7 +19,7 @@ EXCEPTION
         PERFORM set_config('inorder.definition', '', true);
 END $read$"""
 _UNCHECKED = (
-    "Payloads are not checked against their JSON Schema, so an invalid one would block its flow."
+    "The payload cannot be checked against its JSON Schema, and an invalid one would block its flow."
     " Run: GRANT EXECUTE ON FUNCTION %s.append_validated TO the application's role"
 )
 _CACHE_SECONDS, _CACHE_SIZE = 1, 1000
@@ -36,17 +35,16 @@ async def check_payload(driver: Driver, outbox: str, values: dict[str, Any]) -> 
     key = (outbox, kind, version)
     expiry, definition = _cache.get(key, (0, ""))
     # The cached definition may be outdated, so only one that was just read may refuse.
-    if time.monotonic() < expiry and not (definition and faults(definition, kind, version, payload)):
+    if time.monotonic() < expiry and not faults(definition, kind, version, payload):
         return
     await query_in_savepoint(driver, _READ.format(outbox, kind))
     [definition] = await query(driver, "SELECT current_setting('inorder.definition')")
     if not definition:
         return
     if definition == "denied":
-        definition = ""
-        warn_once(_UNCHECKED % outbox)
+        raise InorderError(_UNCHECKED % outbox)
     if len(_cache) >= _CACHE_SIZE:
         _cache.clear()
     _cache[key] = (time.monotonic() + _CACHE_SECONDS, definition)
-    if definition and (found := faults(definition, kind, version, payload)):
+    if found := faults(definition, kind, version, payload):
         raise InvalidRequest(f"the payload violates version {version} of the schema of {kind}: {'; '.join(found)}")

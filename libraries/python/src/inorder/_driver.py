@@ -6,6 +6,8 @@ from collections.abc import Callable
 from contextlib import AbstractAsyncContextManager, nullcontext, suppress
 from typing import Any
 
+from ._awaiting import done
+
 SAVEPOINT = "SAVEPOINT inorder"
 RELEASE = f"RELEASE {SAVEPOINT}"
 Values = dict[str, Any]
@@ -46,6 +48,12 @@ class Driver(ABC):
         """Returns the same, but does not count a transaction that only a test runner has begun."""
         return await self.is_autocommit()
 
+    async def flush(self) -> None:
+        """Writes the changes that an ORM has kept in memory."""
+
+    def forget(self) -> None:
+        """Makes an ORM read its objects anew."""
+
     def reading(self) -> AbstractAsyncContextManager[Any]:
         """Surrounds a read, which must not change what the caller's next transaction block means."""
         return nullcontext()
@@ -70,13 +78,6 @@ class Native(Driver):
         """Returns the process ID that the server announced. A pooler makes one up."""
 
     @abstractmethod
-    def is_waiting(self) -> bool:
-        """Returns whether a call waits for the server. Any thread may ask, after `observe`."""
-
-    def observe(self) -> None:
-        """Prepares `is_waiting`."""
-
-    @abstractmethod
     def on_notice(self, receive: Callable[[str], object]) -> None:
         """Passes the server's notices on."""
 
@@ -87,6 +88,9 @@ class Native(Driver):
     @abstractmethod
     async def notifications(self, seconds: float, receive: Callable[[str], object]) -> None:
         """Passes on the payloads that arrive within that time."""
+
+    async def close(self) -> None:
+        await done(getattr(self.db, "terminate", self.db.close)())  # asyncpg's `close` waits for the server.
 
     def cut(self) -> None:
         """Makes a call that waits for the server fail at once. Closing would not wake its thread."""

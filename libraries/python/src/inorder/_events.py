@@ -1,22 +1,16 @@
 import hashlib
-import json
 import re
 from dataclasses import dataclass
 from datetime import datetime
-from decimal import Decimal
 from typing import Any, Generic, TypedDict
 from uuid import UUID
 
-from pydantic import TypeAdapter
-from pydantic_core import to_json, to_jsonable_python
 from typing_extensions import TypeVar
 
 from ._errors import InvalidRequest
-from ._invalid import without_values
 
 Id = str | UUID | int
 Payload_co = TypeVar("Payload_co", covariant=True, default=Any)
-_ANY: TypeAdapter[Any] = TypeAdapter(Any)
 
 
 class Options(TypedDict, total=False):
@@ -87,42 +81,8 @@ def checked_id(name: str, value: Id) -> str:
     raise InvalidRequest(f"{name} is {value!r:.300}, but must be 1 to 255 characters without control characters")
 
 
-def payload_json(payload: object) -> str:
-    """Serialises a dict, a dataclass or a Pydantic model. A string is taken as JSON text."""
-    payload = {} if payload is None else payload
-    try:
-        text = payload if isinstance(payload, str) else _json(_ANY.dump_python(payload, by_alias=True))
-        json.loads(text.encode(), parse_constant=int)  # Other text could add members to a request. int refuses NaN.
-    except ValueError as error:
-        raise InvalidRequest(f"the payload is not JSON: {error}") from None
+def new_id(name: str, value: Id) -> str:
+    """Also refuses an ID that was made from a missing value, under which unrelated events would meet."""
+    if re.search(r"(^|[:/_.#-])None($|[:/_-])", text := checked_id(name, value)):
+        raise InvalidRequest(f"{name} is {text!r}, so a part of it is missing. For a generated ID, flush or save first")
     return text
-
-
-class _ExactFloat(float):
-    """Pydantic makes a Decimal from a float's `str`."""
-
-    def __init__(self, text: str) -> None:
-        self._text = text
-
-    def __str__(self) -> str:
-        return str(self._text)
-
-
-def parsed_payload(adapter: TypeAdapter[Any], text: str) -> Any:
-    with without_values("the payload"):
-        payload = adapter.validate_json(text)
-        if re.search(r"[:,\[]-?(?=\d+\.)[\d.]{17}", text):  # Pydantic's own parser has rounded this number.
-            return adapter.validate_python(json.loads(text, parse_float=_ExactFloat), strict=False)
-        return payload
-
-
-def _json(value: object) -> str:
-    # Pydantic would write a Decimal as a string, which a schema's "type: number" refuses.
-    if isinstance(value, Decimal):
-        return f"{value:f}" if abs(value.adjusted()) < 1000 else str(value)
-    if isinstance(value, dict):
-        members = (f"{_json(str(to_jsonable_python(key)))}:{_json(item)}" for key, item in value.items())
-        return "{" + ",".join(members) + "}"
-    if isinstance(value, list | tuple):
-        return "[" + ",".join(map(_json, value)) + "]"
-    return to_json(value).decode()

@@ -1,14 +1,11 @@
 """Routes events to handlers, and calls them."""
 
-import asyncio
 import inspect
-import logging
 import re
 import threading
 from collections.abc import AsyncGenerator, Awaitable, Callable, Coroutine, Generator, Sequence
 from concurrent.futures import Future
 from dataclasses import dataclass, replace
-from functools import partial
 from itertools import product
 from types import SimpleNamespace
 from typing import Any, Literal, TypeVar, get_args, get_origin, get_type_hints
@@ -16,28 +13,22 @@ from typing import Any, Literal, TypeVar, get_args, get_origin, get_type_hints
 from opentelemetry import trace
 from pydantic import TypeAdapter
 
-from ._adapters import Django, Psycopg2
-from ._calls import W3C, Call, running, warn_once
+from ._calls import W3C, Call, running
+from ._django_wrapper import uses_django, wrap_django_connections
 from ._driver import Driver
-from ._events import Event, parsed_payload
-from ._frameworks import observe_frameworks, observe_psycopg2
+from ._events import Event
 from ._invalid import without_values
-from ._late import lent_to
-from ._pools import protect_pools
-from ._tasks import observe_coroutines, on_own_loop, on_shared_loop
-from ._threads import finish_threads, observe_threads
+from ._json import parsed_payload
+from ._sqlalchemy_events import listen_to_sqlalchemy
 
 Handler = TypeVar("Handler", bound=Callable[[Event[Any]], object] | Callable[[Event[Any], Any], object])
 EVENT: TypeAdapter[Event[Any]] = TypeAdapter(Event[Any])
 _UNFINISHED = (Awaitable, Future, Generator, AsyncGenerator)
 _OTHER_WRITE = (
-    "{}: a handler writes through {} on another connection than the event's, so a retry or a crash repeats the write,"
-    " and it is lost if nothing commits it. {}. If it is to another database, make it idempotent and pass external=True"
+    "The handler writes through {} on another connection than the event's, so a retry or a crash would repeat the write."
+    " {}. If it is meant to be outside the transaction, make it idempotent and pass external=True"
 )
-_STOPPED = (
-    "The handler of {} is stopped, because it used db after it had returned for seq {} of flow {!r}, so a write may be"
-    " lost. Check that event's rows, await every task in the handler, and restart"
-)
+NEEDS_LOOP = "is an async def, so it needs inorder.AsyncWorker, or receive_async for webhooks"
 Versions = int | Sequence[int] | Literal["*"] | None
 
 
@@ -79,22 +70,9 @@ class Handlers:
             raise ValueError("The subscription's name must have 1 to 64 letters, digits, _ or -")
         self.subscription = subscription
         self._routes: dict[str, dict[int | str, Route]] = {}  # by kind, and then by version
-        self._is_external = self._is_running = self._has_subscribed = False
-        self._outage: BaseException | None = None
-        self._stopped: list[tuple[Callable[..., object], RuntimeError]] = []  # each handler with the reason
-
-    @property
-    def outage(self) -> BaseException | None:
-        """Why events cannot be handled at present. Let your health check fail unless it is None."""
-        return next((error for _, error in self._stopped), self._outage)
-
-    @outage.setter
-    def outage(self, error: BaseException | None) -> None:
-        self._outage = error  # A stopped handler stays stopped, and is still reported.
-
-    @outage.deleter
-    def outage(self) -> None:
-        self._outage = None  # mock.patch undoes its assignment this way.
+        self._is_external = self._is_running = self._has_subscribed = self._has_wrapped_django = False
+        self.outage: BaseException | None = None
+        """Why a worker cannot handle events at present. Let your health check fail unless it is None."""
 
     def on(self, *kinds: str, external: bool = False, schema: Versions = None) -> Callable[[Handler], Handler]:
         """Registers `handler(event)` or `handler(event, db)` for kinds, prefixes like `order.*`, or `*`.
@@ -130,63 +108,52 @@ class Handlers:
     async def _handle(self, event: Event[Any], db: Any, driver: Driver | None) -> bool:
         """Returns whether the handler has appended an event. A SQLite file has no driver."""
         route = self._route(event)
-        if error := self._why_stopped(route):
-            raise RuntimeError(*error.args)  # The traceback of a single instance would grow with each event.
-        connection = (await driver.native()).db if driver else db
-        thread = None if driver and driver.is_async else threading.get_ident()
         call = Call(
-            name=f"{self.subscription}: seq {event.seq} of flow {event.flow_id!r}",
             traceparent=event.traceparent,
             db=driver.db if driver else db,
-            connection=connection,
+            connection=(await driver.native()).db if driver else db,
             on_other_write=self._on_other_write,
-            on_late_use=partial(self._stop_handler, route, _STOPPED.format(event.kind, event.seq, event.flow_id)),
             is_external=route.is_external,
-            blocked_thread=thread,
-            must_await_all=not thread or isinstance(driver, Django),  # Django's ORM writes without `db`.
+            blocked_thread=None if driver and driver.is_async else threading.get_ident(),
         )
-        observe_frameworks()
-        if isinstance(driver, Psycopg2):
-            observe_psycopg2(db)
-        observe_coroutines()
-        observe_threads()
-        if thread:
-            protect_pools()
+        listen_to_sqlalchemy()
+        if uses_django():
+            await self._wrap_django(call)
         parent = W3C.extract({"traceparent": event.traceparent or ""})
         attributes = {"inorder.flow_id": event.flow_id, "inorder.event_id": event.event_id}
         span = trace.get_tracer("inorder").start_as_current_span(
             f"handle {self.subscription}", parent, trace.SpanKind.CONSUMER, attributes
         )
-        with lent_to(call), running(call), span, without_values():
-            try:
-                await self._call_handler(route, replace(event, payload=parsed_payload(route.payload, event.json)), db, call)
-            finally:  # Even after a failure, a pool's connection would take a thread's writes into its next transaction.
-                left = await finish_threads(call)
-            if left:
-                raise left
+        with running(call), span, without_values():
+            await self._call_handler(route, replace(event, payload=parsed_payload(route.payload, event.json)), db, call)
+            if driver:
+                await driver.flush()
         return call.has_appended
+
+    async def _wrap_django(self, call: Call) -> None:
+        from asgiref.sync import sync_to_async
+
+        if call.blocked_thread:
+            wrap_django_connections()
+        elif not self._has_wrapped_django:
+            await sync_to_async(wrap_django_connections)()  # The ORM's asynchronous methods run on that thread.
+            self._has_wrapped_django = True
 
     async def _call_handler(self, route: Route, event: Event[Any], db: Any, call: Call) -> None:
         result = route.handler(event, db) if route.takes_db else route.handler(event)
         if not call.blocked_thread:
             if not inspect.isawaitable(result):
                 raise TypeError(f"The handler of {event.kind} must be an async def, because db is asynchronous")
-            result = await on_shared_loop(result, call, db)
+            result = await result
         elif inspect.iscoroutine(result):
-            result = self._run_coroutine(on_own_loop(result, call))
+            result = self._run_coroutine(result, call)
         if any(isinstance(each, _UNFINISHED) for each in (result if isinstance(result, list) else [result])):
             raise TypeError(f"The handler of {event.kind} returned {result!r} instead of finishing its work")
 
-    def _why_stopped(self, route: Route) -> RuntimeError | None:
-        return next((error for handler, error in self._stopped if handler == route.handler), None)
-
-    def _stop_handler(self, route: Route, message: str) -> None:
-        if not self._why_stopped(route):
-            self._stopped.append((route.handler, RuntimeError(message)))
-        warn_once(f"{self.subscription}: {message}", logging.ERROR)
-
-    def _run_coroutine(self, coroutine: Coroutine[Any, Any, object]) -> object:
-        return asyncio.run(coroutine)
+    def _run_coroutine(self, coroutine: Coroutine[Any, Any, object], call: Call) -> object:
+        """On a loop of its own, a handler would break the connections of the application's pools."""
+        coroutine.close()
+        raise TypeError(f"{coroutine.__qualname__} {NEEDS_LOOP}")
 
     def _route(self, event: Event[Any]) -> Route:
         kind = event.kind
@@ -203,17 +170,11 @@ class Handlers:
             f" Add one with schema={event.schema}, list the versions that a handler reads, or pass schema='*' for all"
         )
 
-    def _database(self) -> str | None:
-        """Returns the name of the events' database."""
-        return None
-
     def _on_other_write(self, call: Call, library: str, database: str) -> None:
-        if not call.is_external or database == self._database():
-            warn_once(_OTHER_WRITE.format(self.subscription, library, self._remedy(call, library)))
+        if not call.is_external:
+            call.refuse(_OTHER_WRITE.format(library, self._remedy(library)))
 
-    def _remedy(self, call: Call, library: str) -> str:
+    def _remedy(self, library: str) -> str:
         if library == "Django":
-            return "Use the Worker or Webhooks of inorder.django"
-        if library == "SQLAlchemy" and call.is_on_own_loop():
-            return "Use AsyncWorker or receive_async, pass your async_sessionmaker as connect, and write through db"
+            return "Use inorder.django.Worker or inorder.django.Webhooks"
         return "Write through the handler's db; to get your own kind of db, pass your sessionmaker or pool as connect"

@@ -1,22 +1,16 @@
 """Appends and reads in the caller's PostgreSQL transaction. `outbox` names the producer's schema."""
 
-import json
-from collections.abc import Coroutine
-from functools import partial
 from typing import Any, Unpack
 
-from ._adapters import driver_for
+from ._adapters import SqlAlchemy, driver_for
 from ._awaiting import finish
-from ._blocks import appending
 from ._calls import current_call, current_traceparent
-from ._coroutines import coroutine_function
 from ._definitions import check_payload
 from ._driver import Driver
-from ._errors import InorderError
-from ._events import Flow, Id, Options, RecordedEvent, checked_id, payload_json
-from ._frameworks import note_append
-from ._pending import track
-from ._sql import forbid_commit, query, query_in_savepoint, quoted, sqlstate
+from ._events import Flow, Id, Options, RecordedEvent, checked_id, new_id
+from ._json import loads, payload_json
+from ._sql import forbid_commit, forbid_commit_after_interruption, query, query_in_savepoint, quoted
+from ._sqlalchemy_events import note_append
 
 _APPEND = """SELECT {}.append(:flow_id, :kind, CAST(:payload AS text), :event_id,
     CAST(:expected_seq AS bigint), CAST(:schema AS integer), :traceparent)"""
@@ -41,14 +35,13 @@ def append(
 ) -> int:
     """Appends an event if the transaction commits, and returns its seq.
 
-    After `Refused`, the transaction's commit fails. With `savepoint=True`, it can carry on without the event.
+    After any error, the transaction's commit fails. With `savepoint=True`, it can carry on without the event.
     """
     driver = driver_for(db, is_async=False)
     return finish(_append(driver, (flow_id, kind, payload), options, outbox=outbox, savepoint=savepoint))
 
 
-@coroutine_function
-def append_async(
+async def append_async(
     db: Any,
     flow_id: Id,
     kind: str,
@@ -57,11 +50,10 @@ def append_async(
     outbox: str = "outbox",
     savepoint: bool = False,
     **options: Unpack[Options],
-) -> Coroutine[Any, Any, int]:
-    """Does what `append` does, on an asynchronous connection or session. Without its await, the commit fails."""
+) -> int:
+    """Does what `append` does, on an asynchronous connection or session."""
     driver = driver_for(db, is_async=True)
-    start = partial(_append, driver, (flow_id, kind, payload), options, outbox=outbox, savepoint=savepoint)
-    return track(driver, kind, start, is_optional=savepoint)
+    return await _append(driver, (flow_id, kind, payload), options, outbox=outbox, savepoint=savepoint)
 
 
 async def _append(
@@ -69,19 +61,26 @@ async def _append(
 ) -> int:
     if await driver.lacks_transaction():
         raise RuntimeError(_AUTOCOMMIT)
-    async with driver.exclusive(), appending(driver, event[1]):
-        try:
-            values = arguments(*event, **options)
-            await check_payload(driver, quoted(outbox), values)
-            [seq] = await query_in_savepoint(driver, _APPEND.format(quoted(outbox)), **values)
-        except Exception as error:
-            if not savepoint and (isinstance(error, InorderError) or sqlstate(error)):
-                await forbid_commit(driver)
-            raise
-    note_append(driver.db, values["kind"])
+    native = await driver.native()
     if call := current_call():
+        call.check_write(native.db, "append", "")
         call.has_appended = True
-        call.note_write((await driver.native()).db, "append", "")
+    try:
+        async with driver.exclusive():
+            try:
+                values = arguments(*event, **options)
+                await check_payload(driver, quoted(outbox), values)
+                [seq] = await query_in_savepoint(driver, _APPEND.format(quoted(outbox)), **values)
+            except Exception:
+                if not savepoint:
+                    await forbid_commit(driver)
+                raise
+    except BaseException as error:
+        if not isinstance(error, Exception):
+            await forbid_commit_after_interruption(driver, native)
+        raise
+    if isinstance(driver, SqlAlchemy):
+        note_append(driver.db, values["kind"])
     return int(seq)
 
 
@@ -113,7 +112,7 @@ async def _read(driver: Driver, sql: str, flow_id: Id, value: object) -> list[An
     # A refusal that aborted the caller's transaction would turn its commit into a silent rollback.
     run = query if await driver.is_autocommit() else query_in_savepoint
     async with driver.exclusive(), driver.reading():
-        return list(map(json.loads, await run(driver, sql, flow_id=checked_id("flow_id", flow_id), value=value)))
+        return list(map(loads, await run(driver, sql, flow_id=checked_id("flow_id", flow_id), value=value)))
 
 
 def arguments(
@@ -128,10 +127,10 @@ def arguments(
 ) -> dict[str, Any]:
     """Returns the values of an append, in SQL or over HTTP."""
     return {
-        "flow_id": checked_id("flow_id", flow_id),
+        "flow_id": new_id("flow_id", flow_id),
         "kind": kind,
         "payload": payload_json(payload),
-        "event_id": None if event_id is None else checked_id("event_id", event_id),
+        "event_id": None if event_id is None else new_id("event_id", event_id),
         "expected_seq": expected_seq,
         "schema": schema,
         "traceparent": traceparent or current_traceparent(),

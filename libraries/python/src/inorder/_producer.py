@@ -11,6 +11,7 @@ import httpx
 from ._errors import REFUSALS, InorderError, InvalidRequest, InvalidTransition, OutcomeUnknown, Refused, Unavailable
 from ._events import Flow, Id, Options, RecordedEvent, checked_id
 from ._http_client import ForkSafeClient
+from ._json import loads
 from ._outbox import arguments
 
 # The producer checks these after looking for the event, so they prove that no earlier attempt stored it, unless
@@ -115,7 +116,7 @@ def _refusal(status: int, body: dict[str, Any], default: type[Refused] = Refused
 
 def _json(response: httpx.Response) -> dict[str, Any]:
     try:
-        body = response.json()
+        body = loads(response.content)
     except ValueError:
         return {}
     return body if isinstance(body, dict) else {}

@@ -14,7 +14,6 @@ from jsonschema import Draft202012Validator, ValidationError, validators
 from referencing import Registry
 from referencing.exceptions import Unresolvable
 
-from ._calls import warn_once
 from ._invalid import schema_fault
 
 _REPORTED_FAULTS = 5
@@ -126,6 +125,5 @@ def faults(definition: str, kind: str, version: int, payload: str) -> list[str]:
     except (TimeoutError, OverflowError, RecursionError) as error:
         return [f"/payload cannot be validated: {error}"]
     except (re.error, regex.error, Unresolvable) as error:  # The producer has accepted this schema.
-        warn_once(f"Payloads of {kind} are not checked, so an invalid one would block its flow: {error}")
-        return []
+        return [f"/payload cannot be validated in Python ({error}); change the schema, or append with a Producer"]
     return [f"/payload{schema_fault(each)}" for each in errors]

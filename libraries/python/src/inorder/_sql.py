@@ -1,21 +1,23 @@
 """Runs statements on a driver, and keeps a transaction from committing when it must not."""
 
+import asyncio
 import re
 import secrets
 from collections.abc import AsyncIterator, Iterator
-from contextlib import asynccontextmanager, contextmanager, suppress
+from contextlib import asynccontextmanager, contextmanager, nullcontext, suppress
 from typing import Any
 
-from ._driver import RELEASE, SAVEPOINT, Driver
+from ._driver import RELEASE, SAVEPOINT, Driver, Native
 from ._errors import REFUSALS, InorderError
 
 # A commit evaluates this cursor, and fails with the message. Closing it or rolling back removes it.
 _NO_COMMIT = "DECLARE {} CURSOR WITH HOLD FOR SELECT concat('{}')::integer"
 # While this setting is on, a trigger of the consumer also refuses a commit after CLOSE ALL has removed the cursor.
-_SWITCH_GUARD = "DO $$ BEGIN EXECUTE $cursor${}$cursor$; SET LOCAL inorder.guard = '{}'; END $$"
+_SWITCH_GUARD = "DO $$ BEGIN {} EXECUTE $cursor${}$cursor$; SET LOCAL inorder.guard = '{}'; END $$"
+_RESET = "RESET ALL; RESET ROLE;"
 _ONLY_INORDER = "Only Inorder may commit. Return from the handler instead, and turn autocommit off"
 _REFUSED = "An append failed, so this transaction cannot commit. To carry on after a refusal, pass savepoint=True"
-CANCELLED = "An append was cancelled, so this transaction cannot commit. Catch a timeout outside the transaction"
+_CANCELLED = "An append was cancelled, so this transaction cannot commit. Catch a timeout outside the transaction"
 ENDED = "The handler caught an SQL error or ended the transaction; use a savepoint, and no COMMIT or CLOSE ALL"
 _START = (
     "Start a current Inorder node once on this database, or name the schema that it uses. In tests, let the test kit"
@@ -23,6 +25,7 @@ _START = (
 )
 _REMEDIES = {"3F000": _START, "42883": _START, "42501": "Give the role the grants in docs/develop/packages.md"}
 _ABORTED, _NO_CURSOR = "25P02", "34000"
+_CLEAN_UP_SECONDS = 5
 
 
 def quoted(schema: str) -> str:
@@ -50,29 +53,42 @@ async def query_in_savepoint(driver: Driver, sql: str, /, **values: object) -> l
             raise
 
 
-async def forbid_commit(driver: Driver, message: str = _REFUSED) -> None:
+async def forbid_commit(driver: Driver) -> None:
     """Makes the commit raise. That of an aborted transaction would roll back and report success."""
     with suppress(Exception):  # The connection is lost, or the transaction was aborted before.
-        await driver.query(_NO_COMMIT.format(f"inorder_refused_{secrets.token_hex(8)}", message), {})
+        await _declare_refusal(driver, _REFUSED)
 
 
-async def forbid_commit_if_aborted(driver: Driver) -> None:
-    """A cancelled append cannot roll back to its savepoint, because cancellation must not wait for the server."""
+async def forbid_commit_after_interruption(driver: Driver, native: Native) -> None:
+    """Does the same after an append has stopped at any of its statements, or else cuts the connection."""
+    is_forbidden = False
     try:
-        await driver.query("SELECT 1", {})
-    except Exception as error:  # noqa: BLE001 - the commit reports a lost connection
-        if sqlstate(error) == _ABORTED:
-            await driver.query("ROLLBACK AND CHAIN", {})
-            await forbid_commit(driver, CANCELLED)
+        with suppress(Exception):
+            async with asyncio.timeout(_CLEAN_UP_SECONDS) if driver.is_async else nullcontext():
+                try:
+                    await _declare_refusal(native, _CANCELLED)
+                except Exception:  # noqa: BLE001 - the cancelled statement has aborted the append's savepoint
+                    await native.query(f"ROLLBACK TO {SAVEPOINT}", {})
+                    await _declare_refusal(native, _CANCELLED)
+            is_forbidden = True
+    finally:
+        if not is_forbidden:
+            native.cut()
+
+
+async def _declare_refusal(driver: Driver, message: str) -> None:
+    await driver.query(_NO_COMMIT.format(f"inorder_refused_{secrets.token_hex(8)}", message), {})
 
 
 @asynccontextmanager
-async def guarded(driver: Driver, *, takes: bool = True) -> AsyncIterator[None]:
+async def guarded(driver: Driver, *, takes: bool, resets: bool) -> AsyncIterator[None]:
     """Within a transaction, refuses a commit during the block, and raises if the block has ended or aborted it.
 
-    With `takes`, the end of the block confirms the events of its first take.
+    With `takes`, the end of the block confirms the events of its first take. With `resets`, the block begins without
+    the settings that earlier handlers have left in the session.
     """
-    await query(driver, _SWITCH_GUARD.format(_NO_COMMIT.format("inorder_guard", _ONLY_INORDER), "on" if takes else ""))
+    declare = _NO_COMMIT.format("inorder_guard", _ONLY_INORDER)
+    await query(driver, _SWITCH_GUARD.format(_RESET if resets else "", declare, "on" if takes else ""))
     try:
         yield
     except Exception as error:
@@ -80,7 +96,7 @@ async def guarded(driver: Driver, *, takes: bool = True) -> AsyncIterator[None]:
             raise RuntimeError(ENDED) from error
         raise
     try:
-        await query(driver, _SWITCH_GUARD.format("CLOSE inorder_guard", "off"))
+        await query(driver, _SWITCH_GUARD.format("", "CLOSE inorder_guard", "off"))
     except Exception as error:
         if sqlstate(error) in (_ABORTED, _NO_CURSOR):
             raise RuntimeError(ENDED) from error

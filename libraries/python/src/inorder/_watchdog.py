@@ -1,10 +1,10 @@
-"""Notices a connection whose session is lost although its socket is open, as behind a proxy that has failed.
+"""Ends each use of a connection that exceeds its time limit, because its handler hangs or its session is lost.
 
-TCP keepalives do not, because the proxy acknowledges them. A timeout would limit handlers and their statements. So
-while a connection waits for a response, the watchdog asks the server on another one whether it is working on that.
+A proxy that has lost a session still acknowledges TCP keepalives, so only a time limit shows that.
 """
 
 import secrets
+import threading
 import time
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
@@ -13,74 +13,55 @@ from typing import Any
 
 from ._connections import Connections
 from ._driver import Native
+from ._events import Event
 from ._sql import query
 
-PROBE_INTERVAL = 5
-PROBE_TIMEOUT = 10
-CONNECT_TIMEOUT = 15
+RESPONSE_TIMEOUT = 15
 
 # Part of a statement's FROM clause. The lock shows which session has the transaction, also behind a pooler.
 MARK = "pg_advisory_xact_lock_shared(1768845170, CAST(:mark AS integer)) AS mark"
-_MARKED = """SELECT pid FROM pg_locks
+_TERMINATE = """SELECT pg_terminate_backend(pid) FROM pg_locks
     WHERE locktype = 'advisory' AND classid = 1768845170 AND objid = CAST(:mark AS integer) AND objsubid = 2"""
-# After a COPY, psycopg2 seems to wait while it passes the buffered rows to the handler's file.
-# Between the two round trips of asyncpg's statement, a session is active although it waits for its client.
-_SESSIONS = rf"""SELECT CASE WHEN (starts_with(state, 'idle') OR wait_event = 'ClientRead') AND query !~* '^\s*COPY\M'
-        THEN concat(pid, ' ', state_change) ELSE 'working' END
-    FROM pg_stat_activity WHERE pid = :pid OR pid IN ({_MARKED}) ORDER BY pid"""
-_TERMINATE = f"SELECT pg_terminate_backend(pid) FROM ({_MARKED}) AS marked"
-_LOST = "The server is not working on the statement that a connection waits for; a proxy may have lost its session"
-_NO_CONNECTION = f"connect has not returned for {CONNECT_TIMEOUT} s; its pool is exhausted, or checks a lost connection"
 
 
 @dataclass(eq=False)
 class Lease:
     """One use of a connection."""
 
-    replace: Callable[[], bool] | None  # Starts another thread or task, if this one gets no connection.
-    mark: int = field(default_factory=lambda: secrets.randbits(31))
+    on_expiry: Callable[["Lease"], None]
+    deadline: float
     native: Native | None = None
-    is_replaced: bool = False
-    since: float = field(default_factory=time.monotonic)
-    sessions: list[str] | None = None  # What the last probe saw
+    event: Event[Any] | None = None  # the one whose handler is running
+    mark: int = field(default_factory=lambda: secrets.randbits(31))
+    is_revoked: bool = False
 
-    def attach(self, native: Native) -> None:
-        if not self.native:
-            native.observe()
-            self.native, self.since = native, time.monotonic()
-
-    def is_waiting(self) -> bool:
-        try:
-            return bool(self.native and self.native.is_waiting())
-        except Exception:  # noqa: BLE001 - it has just been closed
-            return False
+    def renew(self, seconds: float, event: Event[Any] | None = None) -> None:
+        self.deadline, self.event = time.monotonic() + seconds, event
 
 
 class Watchdog:
     def __init__(
-        self,
-        connections: Connections,
-        report: Callable[[BaseException], None],
-        timer: Callable[[float, Callable[[], None]], AbstractContextManager[Any]],
+        self, connections: Connections, timer: Callable[[float, Callable[[], None]], AbstractContextManager[Any]]
     ) -> None:
-        self._connections, self._report, self._timer = connections, report, timer
+        self._connections, self._timer = connections, timer
         self._leases: set[Lease] = set()
+        self._lock = threading.Lock()  # A lease does not end while it is being revoked.
 
     @contextmanager
-    def lease(self, native: Native | None = None, replace: Callable[[], bool] | None = None) -> Iterator[Lease]:
-        lease = Lease(replace)
-        if native:
-            lease.attach(native)
-        self._leases.add(lease)
+    def lease(
+        self, on_expiry: Callable[[Lease], None], native: Native | None = None, seconds: float | None = None
+    ) -> Iterator[Lease]:
+        self._leases.add(lease := Lease(on_expiry, time.monotonic() + (seconds or RESPONSE_TIMEOUT), native))
         try:
             yield lease
         finally:
-            self._leases.remove(lease)
+            with self._lock:
+                self._leases.remove(lease)
 
     def revoke_all(self) -> None:
         """Keeps the open transactions from committing."""
         for lease in self._leases:
-            lease.is_replaced = True
+            lease.is_revoked = True
 
     def cut_all(self) -> None:
         for lease in self._leases.copy():
@@ -88,36 +69,23 @@ class Watchdog:
                 lease.native.cut()
 
     async def check(self) -> None:
-        """Call it every second. It raises if the server cannot be asked."""
-        now, due = time.monotonic(), []
-        for lease in self._leases.copy():
-            if not lease.native:
-                if lease.replace and not lease.is_replaced and now > lease.since + CONNECT_TIMEOUT:
-                    self._report(TimeoutError(_NO_CONNECTION))
-                    lease.is_replaced = lease.replace()
-            elif not lease.is_waiting():
-                lease.since, lease.sessions = now, None
-            elif now > lease.since + PROBE_INTERVAL:
-                lease.since = now
-                due.append(lease)
-        if due:
-            async with self._connections.single() as probe:
-                for lease in due:
-                    with self._timer(PROBE_TIMEOUT, probe.cut):
-                        await self._probe(probe, lease)
+        """Call it every second. It raises if the server cannot be reached."""
+        with self._lock:
+            expired = [each for each in self._leases.copy() if not each.is_revoked and time.monotonic() > each.deadline]
+            for lease in expired:
+                lease.is_revoked = True
+                lease.on_expiry(lease)
+                if lease.native:
+                    lease.native.cut()
+        if marks := [lease.mark for lease in expired if lease.native]:
+            await self._terminate(marks)
 
-    async def _probe(self, probe: Native, lease: Lease) -> None:
-        if not (lease.native and lease.is_waiting()):
-            return
-        await query(probe, "BEGIN")
-        await query(probe, "SET LOCAL ROLE NONE")  # Only the login role may see and end its sessions.
-        sessions = await query(probe, _SESSIONS, mark=lease.mark, pid=lease.native.backend_pid())
-        # One observation could fall between a statement's sending and its arrival.
-        if sessions == lease.sessions and "working" not in sessions and lease in self._leases and lease.is_waiting():
-            self._report(ConnectionError(_LOST))
-            try:
-                await query(probe, _TERMINATE, mark=lease.mark)  # Its transaction would keep the flows locked.
-            finally:
-                lease.native.cut()
-        lease.sessions = sessions
-        await query(probe, "COMMIT")
+    async def _terminate(self, marks: list[int]) -> None:
+        """A session that is lost or busy does not notice its closed socket, and would keep its flows locked."""
+        async with self._connections.single() as own:
+            with self._timer(RESPONSE_TIMEOUT, own.cut):
+                await query(own, "BEGIN")
+                await query(own, "SET LOCAL ROLE NONE")  # Only the login role may end its sessions.
+                for mark in marks:
+                    await query(own, _TERMINATE, mark=mark)
+                await query(own, "COMMIT")

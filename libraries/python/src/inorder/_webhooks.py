@@ -3,24 +3,20 @@ import json
 import os
 import re
 import sqlite3
-from collections.abc import Callable, Collection, Coroutine, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import closing, contextmanager, suppress
 from dataclasses import replace
 from decimal import Decimal
-from functools import partial
 from typing import Any, NamedTuple
 
-from ._adapters import driver_for
 from ._awaiting import finish
 from ._connections import Connections, borrow, connections_to
-from ._coroutines import coroutine_function, expect_await, refuse_if_discarded
 from ._driver import Driver
 from ._errors import InvalidWebhook
-from ._events import Event, payload_json
+from ._events import Event
 from ._handlers import EVENT, Handlers
-from ._hooks import precede
 from ._invalid import without_values
-from ._late import note_use
+from ._json import payload_json
 from ._sql import ENDED, guarded, query
 
 _CREATE = """CREATE TABLE IF NOT EXISTS inorder_webhook (subscription text, id text,
@@ -31,7 +27,6 @@ _LOCK = "SELECT pg_try_advisory_xact_lock(hashtextextended(:flow, 0))"
 _LOCK_TABLE = "SELECT pg_advisory_xact_lock(hashtextextended('inorder_webhook', 0))::text"
 _DENIED = {True: sqlite3.SQLITE_DENY, False: sqlite3.SQLITE_OK}
 _BUSY = "An earlier request for this flow is still being handled"
-_NOT_AWAITED = "{}: an event was not handled, and a 2xx response loses it. Write await receive_async(...), and then respond"
 
 
 class Keys(NamedTuple):
@@ -51,14 +46,6 @@ class Keys(NamedTuple):
         if self.original not in known:
             return replace(event, is_history=True) if is_outdated else event
         return replace(event, is_history=True) if event.is_history or self.history in known else None
-
-
-class _SqliteConnection(sqlite3.Connection):
-    """The methods of its base class are written in C, and cannot be observed."""
-
-
-for _name in ("cursor", "execute", "executemany", "executescript"):
-    precede(_SqliteConnection, _name, partial(note_use, is_private=True))
 
 
 class Receiver(Handlers):
@@ -115,8 +102,8 @@ class Receiver(Handlers):
                 return
         raise InvalidWebhook("No signature matches, or the timestamp is over 5 minutes off; check the secret")
 
-    async def _in_postgres(self, driver: Driver, event: Event[Any], keys: Keys) -> bool:
-        async with driver.transaction(), guarded(driver, takes=False):
+    async def _in_postgres(self, driver: Driver, event: Event[Any], keys: Keys, *, resets: bool = False) -> bool:
+        async with driver.transaction(), guarded(driver, takes=False, resets=resets):
             if await query(driver, _LOCK, flow=self._flow(event)) != [True]:
                 raise RuntimeError(_BUSY)
             store = _STORE + " RETURNING 1"
@@ -181,29 +168,21 @@ class Webhooks(Receiver):
                     finish(self._handle(wanted, db, None))
                 return wanted is not None
 
-    @coroutine_function
-    def receive_async(self, body: bytes, headers: Any) -> Coroutine[Any, Any, bool]:
+    async def receive_async(self, body: bytes, headers: Any) -> bool:
         """Does what `receive` does on the caller's event loop, with the asynchronous `db` that `connect` supplies."""
-        refuse_if_discarded(message := _NOT_AWAITED.format(self.subscription))
-        return expect_await("receive_async", partial(self._receive_async, body, headers), message)
-
-    async def _receive_async(self, body: bytes, headers: Any) -> bool:
         if not self._connect:
             raise TypeError("receive_async needs connect, such as an async_sessionmaker; or call receive on a thread")
         with self._request(body, headers) as (event, keys):
             return await self._receive(self._connect, event, keys, is_async=True)
 
     async def _receive(self, connect: Any, event: Event[Any], keys: Keys, *, is_async: bool) -> bool:
-        async with borrow(connect, is_async=is_async) as db:
-            return await self._in_postgres(driver_for(db, is_async=is_async), event, keys)
-
-    def _database(self) -> str:
-        return self._own.database() if self._own else self._path
+        async with borrow(connect, is_async=is_async) as (_, driver):
+            return await self._in_postgres(driver, event, keys, resets=connect is self._own)
 
     @contextmanager
     def _in_sqlite(self, event: Event[Any], keys: Keys) -> Iterator[tuple[Any, Event[Any] | None]]:
         """Yields the connection, and the event unless it is a repeat. Only a handler that takes `db` holds the write lock."""
-        db = sqlite3.connect(self._path, timeout=30, isolation_level=None, cached_statements=0, factory=_SqliteConnection)
+        db = sqlite3.connect(self._path, timeout=30, isolation_level=None, cached_statements=0)
         with closing(db):
             known = [key for key in keys if key and db.execute(_FIND, self._row(key)).fetchall()]
             wanted = keys.to_handle(event, known, is_outdated=bool(db.execute(_FIND, self._outdated_row(keys)).fetchall()))

@@ -1,15 +1,18 @@
+import inspect
 import signal
 import threading
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Coroutine, Iterator, Sequence
 from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
+from contextvars import copy_context
 from typing import Any, Self, Unpack
 
 from ._awaiting import finish
-from ._base_worker import BaseWorker, Job, Run, Settings
+from ._base_worker import BaseWorker, Job, Run, Settings, T
 from ._calls import log
 from ._connections import connections_to
 from ._events import Event
+from ._handlers import NEEDS_LOOP
 
 
 class ThreadWorker(BaseWorker):
@@ -60,6 +63,9 @@ class ThreadWorker(BaseWorker):
     def _run_job(self, job: Job, run: Run) -> None:
         finish(job(run))
 
+    async def _isolated(self, work: Coroutine[Any, Any, T]) -> T:
+        return copy_context().run(finish, work)
+
     async def _wait(self, flag: threading.Event, seconds: float) -> bool:
         return flag.wait(seconds)
 
@@ -85,6 +91,10 @@ class Worker(ThreadWorker):
         **settings: Unpack[Settings],
     ) -> None:
         super().__init__(connections_to(database_url, is_async=False), subscription, connect, **settings)
+
+    def _check(self, handler: Callable[..., object]) -> None:
+        if inspect.iscoroutinefunction(handler) or inspect.iscoroutinefunction(type(handler).__call__):
+            raise TypeError(f"{handler} {NEEDS_LOOP}")
 
 
 def run_all(workers: Sequence[ThreadWorker]) -> None:

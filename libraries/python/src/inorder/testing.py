@@ -2,7 +2,6 @@
 
 import asyncio
 import importlib.util
-import json
 import os
 import subprocess
 import sys
@@ -18,8 +17,9 @@ from ._async_worker import AsyncWorker
 from ._awaiting import done, finish
 from ._connections import connections_to
 from ._errors import InorderError
-from ._events import Event, Id, checked_id, payload_json
+from ._events import Event, Id, checked_id
 from ._handlers import EVENT
+from ._json import loads, payload_json
 from ._sql import query
 from ._worker import ThreadWorker
 
@@ -154,7 +154,7 @@ def fixture(database_url: str, *, connect: Callable[[], AbstractContextManager[A
 
 
 def _with_payload(event: Event[Any]) -> Event[Any]:
-    return replace(event, payload=json.loads(event.json))
+    return replace(event, payload=loads(event.json))
 
 
 def _handle_next(worker: AnyWorker) -> list[Event[Any]] | Awaitable[list[Event[Any]]]:

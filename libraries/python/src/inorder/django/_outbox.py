@@ -5,8 +5,16 @@ from typing import Any, Unpack
 from django.db import connections
 
 from .. import _outbox
+from .._adapters import atomic_depth, driver_for
+from .._awaiting import finish
 from .._events import Flow, Id, Options, RecordedEvent
+from .._sql import forbid_commit
 from ._settings import setting
+
+_OTHER_ALIAS = (
+    "An atomic block is open on the alias {!r}, but the event would commit with {!r}, even if that block rolls back."
+    " Pass using= with the alias that has your rows and Inorder's schemas"
+)
 
 
 def connection(using: str | None) -> Any:
@@ -24,6 +32,11 @@ def append(
 ) -> int:
     """Appends an event if the enclosing `atomic` commits, and returns its seq."""
     db = connection(using)
+    for other in () if using else connections.all(initialized_only=True):
+        # The blocks of ATOMIC_REQUESTS roll back together.
+        if other is not db and atomic_depth(other) > other.settings_dict["ATOMIC_REQUESTS"]:
+            finish(forbid_commit(driver_for(db, is_async=False)))
+            raise RuntimeError(_OTHER_ALIAS.format(other.alias, db.alias))
     return _outbox.append(db, flow_id, kind, payload, outbox=setting("OUTBOX"), savepoint=savepoint, **options)
 
 

@@ -3,14 +3,16 @@ from contextlib import contextmanager
 from functools import partial
 from typing import Any, Unpack
 
+from django.core.cache import close_caches
 from django.core.exceptions import ImproperlyConfigured
-from django.db import connections
+from django.db import connections, reset_queries
 from django.utils.module_loading import autodiscover_modules
 
 from .._adapters import driver_for
 from .._base_worker import Job, Run, Settings
 from .._calls import log
-from .._connections import TIMEOUTS, Connections
+from .._connections import TIMEOUTS, Connections, Rollback
+from .._django_wrapper import reconfigured
 from .._driver import Driver
 from .._events import Event
 from .._sql import quoted
@@ -81,12 +83,18 @@ class Worker(DjangoHandlers, ThreadWorker):
             return
         try:
             yield db
-        except BaseException:
-            db.close()
+        except BaseException as error:
+            if not isinstance(error, Rollback):
+                db.close()
             raise
         finally:
+            reset_queries()
+            close_caches()
             for each in connections.all(initialized_only=True):
-                if each is not db or db.settings_dict["OPTIONS"].get("pool"):
+                if each in reconfigured:
+                    reconfigured.discard(each)
+                    each.close()
+                elif each is not db or db.settings_dict["OPTIONS"].get("pool"):
                     each.close_if_unusable_or_obsolete()
 
     async def _handle(self, event: Event[Any], db: Any, driver: Driver | None) -> bool:

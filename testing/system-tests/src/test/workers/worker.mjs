@@ -1,8 +1,11 @@
 // What ContractWorker and LibraryWorker do, in TypeScript's package. The arguments are the same.
 // ORM names one of libraries/typescript/test/orms.mjs.
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { append, Worker } from 'inorder';
 
 const [url, subscriptions, seed, mode] = process.argv.slice(2);
+const tenant = new AsyncLocalStorage();
+let hasConflicted = false;
 let shouldHold = false;
 let calls = Number(BigInt(seed) % 100n);
 
@@ -26,8 +29,25 @@ function create(name) {
 
   const insertAnd = then => (event, db) => insert(event, db).then(() => then(db));
   const fail = () => Promise.reject(new Error('a test'));
-  const options = { orm, concurrency: 2, batchSize: 100, pollIntervalMs: mode === 'woken' ? 3_600_000 : 100 };
-  return new Worker(database, name, options)
+  async function writeTenant({ source, flowId, seq, attempt, kind }, db) {
+    console.log(`call ${flowId} ${seq} ${attempt}`);
+    // The worker's own connection must not keep this for the next event.
+    if (!orm) await raw(db, "SELECT 1 / (current_setting('search_path') <> 'pg_catalog')::integer; SET search_path = pg_catalog");
+    await table.insert(db, { subscription: name, source, flowId, seq, body: tenant.getStore() ?? 'none' });
+    if (kind === 'job.conflicting' && !hasConflicted && (hasConflicted = true)) await raw(db, "DO 'BEGIN RAISE serialization_failure; END'");
+    if (kind === 'job.flaky' && attempt === 1) await raw(db, 'SELECT 1 FROM pg_sleep(0.05)').then(fail);
+  }
+
+  const single = { concurrency: 4, pollIntervalMs: 5 };
+  const options = {
+    defaults: single,
+    limited: { ...single, timeLimitMs: 3000 },
+    tenants: { ...single, around: (event, transaction) => tenant.run(event.flowId, transaction) },
+  }[mode] ?? { concurrency: 2, batchSize: 100, pollIntervalMs: mode === 'woken' ? 3_600_000 : 100 };
+  return new Worker(database, name, { orm, ...options })
+    .on(['job.flaky', 'job.scoped', 'job.conflicting'], writeTenant)
+    .on('job.hanging', (event, db) => insert(event, db).then(() => event.attempt === 1 && new Promise(() => undefined)))
+    .on('job.sleeping', (event, db) => insert(event, db).then(() => raw(db, `SELECT 1 FROM pg_sleep(${event.attempt === 1 ? 3600 : 0})`)))
     .on('job.noted', insert)
     .on(['*', 'ledger.@erased'], insertAnd(() => ++calls % 100 === 0 && fail()), { schema: '*' })
     .on('job.poisoned', insertAnd(fail))

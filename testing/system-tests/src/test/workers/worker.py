@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import contextvars
 import functools
 import inspect
 import os
@@ -17,6 +18,8 @@ import inorder
 chosen, url, subscriptions, seed, mode = sys.argv[1:]
 url = url.removeprefix("jdbc:")
 should_hold = threading.Event()
+has_conflicted = threading.Event()
+tenant = contextvars.ContextVar("tenant", default="none")
 random.seed(seed)
 INSERT = "INSERT INTO app.handled (subscription, source, flow_id, seq, body) VALUES (%s, %s, %s, %s, %s)"
 
@@ -30,6 +33,7 @@ class Psycopg:
     """Each adapter does what an application on its library would. A method may return an awaitable."""
 
     append = staticmethod(inorder.append)
+    has_own_connections = True
 
     def worker(self, name, **settings):
         return inorder.Worker(url, name, **settings)
@@ -51,6 +55,8 @@ class Psycopg:
 
 
 class Psycopg2(Psycopg):
+    has_own_connections = False
+
     def worker(self, name, **settings):
         import psycopg2
 
@@ -58,6 +64,8 @@ class Psycopg2(Psycopg):
 
 
 class SqlAlchemy(Psycopg):
+    has_own_connections = False
+
     def worker(self, name, **settings):
         from sqlalchemy import create_engine, orm
 
@@ -97,6 +105,7 @@ class Asyncpg(AsyncPsycopg):
 
 class AsyncSqlAlchemy(AsyncPsycopg):
     execute = SqlAlchemy.execute
+    has_own_connections = False
 
     def worker(self, name, **settings):
         from sqlalchemy.ext.asyncio import async_sessionmaker, create_async_engine
@@ -176,8 +185,17 @@ def read_requests():
     os._exit(0)
 
 
+@contextlib.contextmanager
+def as_tenant(event):
+    tenant.set(event.flow_id)
+    yield
+
+
 def create(name):
-    worker = adapter.worker(name, concurrency=2, batch_size=100, poll_interval=3600 if mode == "woken" else 0.1)
+    single = {"concurrency": 4, "poll_interval": 0.005}
+    modes = {"defaults": single, "limited": single | {"time_limit": 3}, "tenants": single | {"around": as_tenant}}
+    batched = {"concurrency": 2, "batch_size": 100, "poll_interval": 3600 if mode == "woken" else 0.1}
+    worker = adapter.worker(name, **modes.get(mode, batched))
 
     def on(*kinds, **options):
         def register(handler):
@@ -228,6 +246,31 @@ def create(name):
         await insert(event, db)
         with contextlib.suppress(inorder.Stale):
             await done(adapter.append(db, f"reply:{event.flow_id}", "job.noted", expected_seq=9))
+
+    @on("job.flaky", "job.scoped", "job.conflicting")
+    async def write_tenant(event, db):
+        say(f"call {event.flow_id} {event.seq} {event.attempt}")
+        await done(adapter.insert(db, name, event.source, event.flow_id, event.seq, tenant.get()))
+        # The next event must get neither of these.
+        tenant.set("left over")
+        if adapter.has_own_connections:
+            await done(adapter.execute(db, "SELECT 1 / (current_setting('search_path') <> 'pg_catalog')::integer"))
+            await done(adapter.execute(db, "SET search_path = pg_catalog"))
+        if event.kind == "job.conflicting" and not has_conflicted.is_set():
+            has_conflicted.set()
+            await done(adapter.execute(db, "DO 'BEGIN RAISE serialization_failure; END'"))
+        if event.kind == "job.flaky" and event.attempt == 1:
+            await done(adapter.execute(db, "SELECT pg_sleep(0.05)"))
+            raise ValueError("a test")
+
+    @on("job.hanging", "job.sleeping")
+    async def hang(event, db):
+        await insert(event, db)
+        while event.attempt == 1:
+            if event.kind == "job.sleeping":
+                await done(adapter.execute(db, "SELECT pg_sleep(3600)"))
+            with contextlib.suppress(asyncio.CancelledError):
+                await asyncio.Event().wait() if isinstance(adapter, AsyncPsycopg) else threading.Event().wait()
 
     @on("job.asked")
     async def reply(event, db):

@@ -1,15 +1,13 @@
 import sys
-from functools import cache
+from collections.abc import Callable
 from typing import Any
 
 from django.apps import AppConfig
 from django.db import connections
-from django.db.backends.base.base import BaseDatabaseWrapper
 from django.db.backends.signals import connection_created
 from django.db.models.signals import post_migrate, pre_migrate
 
 from ..._adapters import is_in_test_case_only
-from ..._hooks import precede
 from ...testing import set_up_script
 from .._settings import setting
 from . import tester
@@ -46,19 +44,17 @@ def _reset(using: str, **_: object) -> None:
 
 
 def _on_connect(connection: Any, **_: object) -> None:
-    if _is_under_test(connection.alias):
-        _check_commits()
+    is_wanted = _is_under_test(connection.alias) and connection.vendor == "postgresql"
+    if is_wanted and _fail_after_refusal not in connection.execute_wrappers:
+        connection.execute_wrappers.insert(0, _fail_after_refusal)
 
 
-@cache
-def _check_commits() -> None:
-    precede(BaseDatabaseWrapper, "savepoint_commit", _fail_after_refusal)
-
-
-def _fail_after_refusal(db: Any, *_: object) -> None:
+def _fail_after_refusal(execute: Callable[..., object], sql: object, values: object, many: bool, context: Any) -> object:
     """In a `TestCase`, the outermost `atomic` is a savepoint. Its release must fail where the commit would."""
-    if db.vendor == "postgresql" and is_in_test_case_only(db):
+    db = context["connection"]
+    if isinstance(sql, str) and sql.startswith("RELEASE SAVEPOINT") and is_in_test_case_only(db):
         with db.wrap_database_errors, db.connection.cursor() as cursor:  # assertNumQueries does not count these.
             cursor.execute("SELECT name FROM pg_cursors WHERE starts_with(name, 'inorder_refused_')")
             for [name] in cursor.fetchall():
                 cursor.execute(f"FETCH {name}")
+    return execute(sql, values, many, context)

@@ -110,7 +110,7 @@ public record Projection(
   }
 
   private StepOutcome decide(Event event, FlowType rules) {
-    return switch (rules.validate(event.kind(), event.schema(), event.data())) {
+    return switch (rules.validateCommitted(event.kind(), event.schema(), event.data())) {
       case FlowType.Validation.UnknownVersion ignored ->
           blocked(event, BlockReason.UNSUPPORTED_SCHEMA);
       case FlowType.Validation.Invalid ignored -> blocked(event, BlockReason.INVALID_PAYLOAD);

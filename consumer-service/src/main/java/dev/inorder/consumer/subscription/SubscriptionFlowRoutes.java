@@ -41,9 +41,12 @@ public record SubscriptionFlowRoutes(Subscriptions subscriptions, QueueStore que
       var progress = queue.backlog(subscription, flow);
       var accounting = queue.accounting(subscription);
       long skipped = accounting.skipped(Optional.of(flow));
+      var json = SubscriptionJson.ofFlow(subscription, progress);
+      if (progress.backlog().lag() > 0) {
+        SubscriptionJson.withRunning(json, queue.running(subscription, Optional.of(flow)));
+      }
       if (skipped > 0) {
-        var json = SubscriptionJson.ofFlow(subscription, progress).put("skipped", skipped);
-        var skips = json.putArray("skips");
+        var skips = json.put("skipped", skipped).putArray("skips");
         accounting
             .skips(flow, SKIPS_OF_A_FLOW)
             .forEach(each -> skips.add(SubscriptionJson.skip(each)));
@@ -52,7 +55,7 @@ public record SubscriptionFlowRoutes(Subscriptions subscriptions, QueueStore que
           || progress.backlog().lag() > 0
           || progress.backlog().missed() > 0
           || progress.states().stream().anyMatch(each -> each.state() == State.ACKNOWLEDGED)) {
-        items.add(SubscriptionJson.ofFlow(subscription, progress));
+        items.add(json);
       }
     }
     return items;

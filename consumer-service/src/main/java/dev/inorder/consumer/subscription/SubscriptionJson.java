@@ -10,8 +10,10 @@ import dev.inorder.consumer.subscription.definition.Miss;
 import dev.inorder.consumer.subscription.definition.Skip;
 import dev.inorder.consumer.subscription.definition.Subscription;
 import dev.inorder.consumer.subscription.failure.ErrorGroup;
+import dev.inorder.consumer.subscription.queue.RunningEvent;
 import dev.inorder.kit.http.Timestamp;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Optional;
 
 /** Subscriptions as JSON. A webhook's secrets, header values and query are never included. */
@@ -72,6 +74,18 @@ final class SubscriptionJson {
         .put("first_at", Timestamp.of(failure.firstAt()))
         .put("at", Timestamp.of(failure.at()))
         .put("retry_at", Timestamp.of(failure.retryAt()));
+  }
+
+  static ObjectNode withRunning(ObjectNode body, List<RunningEvent> events) {
+    for (var event : events) {
+      body.withArray("running")
+          .add(
+              withSource(event.source())
+                  .put("flow_id", event.flow().value())
+                  .put("seq", event.seq())
+                  .put("attempt", event.attempt()));
+    }
+    return body;
   }
 
   static ObjectNode errorGroup(ErrorGroup group) {

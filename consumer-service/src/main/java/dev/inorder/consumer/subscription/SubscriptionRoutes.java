@@ -99,7 +99,9 @@ public record SubscriptionRoutes(Subscriptions subscriptions) {
     var subscription = named(subscriptions, request);
     var group = request.query().get(GROUP);
     return group == null
-        ? Response.json(200, json(subscription))
+        ? Response.json(
+            200,
+            SubscriptionJson.withRunning(json(subscription), subscriptions.running(subscription)))
         : TopicRoutes.withBrokers(() -> show(subscription, group));
   }
 

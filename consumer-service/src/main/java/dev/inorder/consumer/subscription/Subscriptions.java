@@ -14,6 +14,7 @@ import dev.inorder.consumer.subscription.definition.SubscriptionStore.Result;
 import dev.inorder.consumer.subscription.definition.WebhookHosts;
 import dev.inorder.consumer.subscription.definition.WorkerRoleStore;
 import dev.inorder.consumer.subscription.queue.QueueStore;
+import dev.inorder.consumer.subscription.queue.RunningEvent;
 import dev.inorder.consumer.subscription.queue.Sources;
 import dev.inorder.consumer.subscription.topic.Topics;
 import dev.inorder.event.Signature;
@@ -66,6 +67,13 @@ public record Subscriptions(
   public Backlog backlog(Subscription subscription) {
     return eachSource(queue -> queue.backlog(subscription)).stream()
         .reduce(Backlog.NONE, Backlog::plus);
+  }
+
+  /** The events whose handlers are running, in all usable sources. */
+  List<RunningEvent> running(Subscription subscription) {
+    return eachSource(queue -> queue.running(subscription, Optional.empty())).stream()
+        .flatMap(List::stream)
+        .toList();
   }
 
   /** The skipped events of all usable sources. */

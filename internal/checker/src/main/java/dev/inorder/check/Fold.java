@@ -47,7 +47,7 @@ record Fold(long seq, Standing standing, History history, Optional<String> type)
     return types
         .of(event.kind())
         .flatMap(rules ->
-            rules.validate(event.kind(), event.schema(), event.data())
+            rules.validateCommitted(event.kind(), event.schema(), event.data())
                     instanceof FlowType.Validation.Valid(long amount)
                 ? after(event, rules, amount)
                 : Optional.empty());

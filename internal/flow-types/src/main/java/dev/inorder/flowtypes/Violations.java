@@ -14,7 +14,7 @@ public final class Violations {
 
   /** The first few members and their violations; empty if the event is valid. */
   public static Optional<String> of(Event event, FlowType type) {
-    var faults = type.validate(event.kind(), event.schema(), event.data()).faults();
+    var faults = type.validateCommitted(event.kind(), event.schema(), event.data()).faults();
     var named =
         faults.stream()
             .limit(NAMED)

@@ -76,7 +76,39 @@ class PayloadSchemaTest {
   void exponentialSchemaStopsAtTheStepLimit() {
     var twice = "{ items: { allOf: [{ $ref: '#/properties/v' }, { $ref: '#/properties/v' }] } }";
     assertThat(faults(twice, "[".repeat(31) + "]".repeat(31)).getFirst().detail())
-        .contains("2000000 evaluation steps");
+        .contains("10000000 evaluation steps");
+  }
+
+  @Test
+  void propertiesKnowTheCharactersOfCurrentUnicode() {
+    for (var pattern : List.of("^[\\p{L}\\p{Z}\\p{S}]+$", "\\pS", "(?=\\p{So})", "^\\P{C}+$")) {
+      assertThat(faults("{ pattern: '%s' }".formatted(pattern), "\"thanks 🙂\"")).isEmpty();
+    }
+    assertThat(faults("{ pattern: '^[^\\p{S}]+$' }", "\"thanks 🙂\"")).hasSize(1);
+    assertThat(faults("{ pattern: '^\\p{^S}+$' }", "\"thanks 🙂\"")).hasSize(1);
+  }
+
+  @Test
+  void committedPayloadIsInvalidOnlyIfItCertainlyViolatesItsSchema() {
+    var twice = "{ items: { allOf: [{ $ref: '#/properties/v' }, { $ref: '#/properties/v' }] } }";
+    var letters = "{ pattern: '^\\p{L}+$' }";
+    // Unicode 17 has made this one a letter.
+    var newLetter = "\"" + Character.toString(0x323B0) + "\"";
+
+    assertThat(faultsOnceCommitted(twice, "[".repeat(31) + "]".repeat(31))).isEmpty();
+    assertThat(faultsOnceCommitted(letters, newLetter)).isEmpty();
+    assertThat(faultsOnceCommitted(letters, "\"🙂\"")).hasSize(1);
+  }
+
+  private static List<Fault> faultsOnceCommitted(String schema, String value) {
+    return type(schema)
+        .validateCommitted(new Kind("t.e"), 1, Data.of("{\"v\":" + value + "}"))
+        .faults();
+  }
+
+  private static FlowType type(String schema) {
+    return DefinitionTest.parse(
+        "type: t\nevents: { e: { 1: { properties: { v: %s } } } }".formatted(schema));
   }
 
   @Test
@@ -87,10 +119,7 @@ class PayloadSchemaTest {
   }
 
   static List<Fault> faults(String schema, String value) {
-    var type =
-        DefinitionTest.parse(
-            "type: t\nevents: { e: { 1: { properties: { v: %s } } } }".formatted(schema));
-    return type.validate(new Kind("t.e"), 1, Data.of("{\"v\":" + value + "}"))
+    return type(schema).validate(new Kind("t.e"), 1, Data.of("{\"v\":" + value + "}"))
             instanceof FlowType.Validation.Invalid(var faults)
         ? faults
         : List.of();

@@ -84,6 +84,22 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
     return String.join("; ", notes);
   }
 
+  /** The events that workers are handling now. */
+  static List<String> running(JsonNode events, Terminal terminal) {
+    if (events.isEmpty()) {
+      return List.of();
+    }
+    var table =
+        new Table(
+            Column.id("running flow").at("/flow_id"),
+            Column.number("seq"),
+            Column.number("attempt"),
+            Column.id("source"));
+    List<String> lines = new ArrayList<>(List.of(""));
+    lines.addAll(table.add(events).lines(terminal));
+    return lines;
+  }
+
   /** The failing flows of one source, and the commands for the first of them. */
   List<String> failing(String name, List<JsonNode> failures) {
     if (failures.isEmpty()) {
@@ -185,6 +201,12 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
                     : "lag %d, oldest %s"
                         .formatted(lag, age(progress.path("oldest_unhandled_at")))));
     lines.addAll(states(progress.path("states")));
+    for (var running : progress.path("running")) {
+      lines.add(
+          INDENT
+              + "A worker is handling seq %d now, on attempt %d."
+                  .formatted(running.path("seq").asLong(), running.path("attempt").asLong()));
+    }
     if (lag > 0) {
       lines.addAll(stall(progress));
     }

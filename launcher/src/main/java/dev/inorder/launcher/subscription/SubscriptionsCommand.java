@@ -231,7 +231,10 @@ public final class SubscriptionsCommand extends ClientCommand {
   private void show() {
     var consumer = servers.consumer();
     var subscription = (ObjectNode) consumer.get(subscription());
-    var lines = new ArrayList<>(Details.lines(subscription, output.terminal()));
+    var lines =
+        new ArrayList<>(
+            Details.lines(subscription.deepCopy().without("running"), output.terminal()));
+    lines.addAll(SubscriptionText.running(subscription.path("running"), output.terminal()));
     var flows = subscription.putArray("flows");
     for (var each : sources()) {
       var failures = consumer.list(subscription().below("/flows").with("source", each), limit);

@@ -18,12 +18,36 @@ import java.util.function.Supplier;
  * than time, so that the producer and the consumer reach the same verdict.
  */
 final class Budget {
-  private static final int STEPS = 2_000_000;
+  private static final int STEPS_TO_COMPILE = 2_000_000;
+  private static final int STEPS_TO_VALIDATE = 10_000_000;
 
   /** The validator gives regular expressions no context to carry the budget in. */
   private static final ThreadLocal<Budget> CURRENT = new ThreadLocal<>();
 
-  private long left = STEPS;
+  private final int limit;
+  private long spent;
+  private boolean isUncertain;
+
+  private Budget(int limit) {
+    this.limit = limit;
+  }
+
+  static Budget forDefinition() {
+    return new Budget(STEPS_TO_COMPILE);
+  }
+
+  static Budget forPayload() {
+    return new Budget(STEPS_TO_VALIDATE);
+  }
+
+  /** Notes that a validator with a newer version of Unicode may reach another verdict. */
+  static void noteUncertainty() {
+    requireNonNull(CURRENT.get()).isUncertain = true;
+  }
+
+  boolean isUncertain() {
+    return isUncertain;
+  }
 
   /** A limit was reached; the message names it. */
   static final class Exceeded extends RuntimeException {
@@ -44,9 +68,9 @@ final class Budget {
 
   static void spend(long steps) {
     var budget = requireNonNull(CURRENT.get());
-    budget.left -= steps;
-    if (budget.left < 0) {
-      throw new Exceeded("the schema exceeds the limit of " + STEPS + " evaluation steps");
+    budget.spent += steps;
+    if (budget.spent > budget.limit) {
+      throw new Exceeded("the schema exceeds the limit of " + budget.limit + " evaluation steps");
     }
   }
 

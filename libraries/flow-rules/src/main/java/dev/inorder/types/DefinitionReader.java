@@ -203,7 +203,7 @@ final class DefinitionReader {
   private Map<Kind, SortedMap<Integer, PayloadSchema>> schemas(
       Element normalised, FlowShape shape) {
     Map<Kind, SortedMap<Integer, PayloadSchema>> schemas = new HashMap<>();
-    var budget = new Budget();
+    var budget = Budget.forDefinition();
     for (var event : normalised.get("events").members()) {
       if (!shape.knows(kind(event))) {
         throw event.invalid(

@@ -222,6 +222,21 @@ public final class FlowType {
 
   /** Validates the payload of an event of this type. */
   public Validation validate(Kind kind, int version, Data payload) {
+    return validate(kind, version, payload, verdict -> verdict.faults().isEmpty());
+  }
+
+  /**
+   * Validates a payload that a producer has committed, and that the library of another language may
+   * have accepted. It is invalid only if it certainly violates its schema, and not if it exceeds a
+   * limit of this validator.
+   */
+  public Validation validateCommitted(Kind kind, int version, Data payload) {
+    return validate(
+        kind, version, payload, verdict -> verdict.faults().isEmpty() || !verdict.isCertain());
+  }
+
+  private Validation validate(
+      Kind kind, int version, Data payload, Predicate<PayloadSchema.Verdict> accepts) {
     if (kind.isReserved()) {
       return new Validation.Valid(0);
     }
@@ -236,8 +251,10 @@ public final class FlowType {
     if (schema == null) {
       return new Validation.UnknownVersion(versions.keySet());
     }
-    var faults = schema.validate(payload);
-    return faults.isEmpty() ? new Validation.Valid(0) : new Validation.Invalid(faults);
+    var verdict = schema.validate(payload);
+    return accepts.test(verdict)
+        ? new Validation.Valid(0)
+        : new Validation.Invalid(verdict.faults());
   }
 
   private Validation amount(int version, Data payload) {

@@ -23,7 +23,7 @@ final class PatternSyntax {
   /** Two surrogates are one character, unless one ends a range and the other starts the next. */
   private static final java.util.regex.Pattern ESCAPE =
       java.util.regex.Pattern.compile(
-          "(?s)\\\\Q.*?(?:\\\\E|$)|\\\\(?:u(?i:d[89ab]\\p{XDigit}{2}\\\\ud[c-f]\\p{XDigit}{2})(?!(?<=-.{12})-)|u\\p{XDigit}{4}|[upP]\\{[^}]*}|c[a-zA-Z]|.)");
+          "(?s)\\\\Q.*?(?:\\\\E|$)|\\\\(?:u(?i:d[89ab]\\p{XDigit}{2}\\\\ud[c-f]\\p{XDigit}{2})(?!(?<=-.{12})-)|u\\p{XDigit}{4}|[upP]\\{[^}]*}|[cpP][a-zA-Z]|.)");
 
   private static final Map<String, String> CATEGORIES =
       Map.of(
@@ -94,11 +94,15 @@ final class PatternSyntax {
     if (body.startsWith("u{")) {
       return "\\x" + body.substring(1);
     }
-    if (body.matches("[pP]\\{.*}")) {
+    if (body.matches("[pP](\\{.*}|\\w)")) {
       var name =
-          body.substring(2, body.length() - 1)
+          body.substring(1)
+              .replaceAll("^\\{|}$", "")
               .replaceFirst("^(Script|sc|General_Category|gc)=", "");
-      return "\\%c{%s}".formatted(body.charAt(0), CATEGORIES.getOrDefault(name, name));
+      var property = "\\%c{%s}".formatted(body.charAt(0), CATEGORIES.getOrDefault(name, name));
+      return UnicodeProperties.ranges(property)
+          .map(ranges -> token.startsWith("[") ? ranges : "[" + ranges + "]")
+          .orElse(property);
     }
     if (body.matches("c[a-zA-Z]")) {
       return codePoint(body.charAt(1) % 32);

@@ -14,13 +14,22 @@ record PayloadSchema(Schema schema) {
   private static final int MESSAGE_CHARACTERS = 300;
   private static final int STEPS_PER_ERROR = 10;
 
-  /** The violations, with pointers from the event's root; none if the payload is valid. */
-  List<Fault> validate(Data payload) {
+  /**
+   * The outcome of a validation.
+   *
+   * @param faults the violations, with pointers from the event's root; none if the payload is valid
+   * @param isCertain false if the validator of another language may find none
+   */
+  record Verdict(List<Fault> faults, boolean isCertain) {}
+
+  Verdict validate(Data payload) {
     var tree = JsonTrees.readNormalised(payload.text());
+    var budget = Budget.forPayload();
     try {
-      return new Budget().call(() -> faults(tree));
+      return new Verdict(budget.call(() -> faults(tree)), !budget.isUncertain());
     } catch (Budget.Exceeded e) {
-      return List.of(new Fault("/payload", "cannot be validated: " + e.getMessage()));
+      return new Verdict(
+          List.of(new Fault("/payload", "cannot be validated: " + e.getMessage())), false);
     }
   }
 

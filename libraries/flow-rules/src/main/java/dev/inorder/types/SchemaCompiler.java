@@ -208,6 +208,7 @@ final class SchemaCompiler {
 
     private final Predicate<String> finder;
     private final int instructions;
+    private final boolean hasProperty;
 
     LinearPattern(String regex) {
       var tokens = regex.length() > CHARACTERS ? List.<String>of() : PatternSyntax.tokens(regex);
@@ -218,6 +219,7 @@ final class SchemaCompiler {
       }
       var pattern = PatternSyntax.compile(tokens);
       instructions = pattern.programSize();
+      hasProperty = regex.contains("\\p") || regex.contains("\\P");
       Budget.spend((long) instructions * STEPS_TO_COMPILE_INSTRUCTION);
       finder =
           tokens.stream().anyMatch(PatternSyntax::isLookahead)
@@ -228,6 +230,9 @@ final class SchemaCompiler {
     @Override
     public boolean matches(String value) {
       Budget.spend(1 + (value.length() + 1L) * instructions / INSTRUCTIONS_PER_STEP);
+      if (hasProperty && !value.codePoints().allMatch(Character::isDefined)) {
+        Budget.noteUncertainty();
+      }
       return finder.test(value);
     }
 

@@ -93,7 +93,7 @@ record TimeoutReader(
       return 1;
     }
     return versions.entrySet().stream()
-        .filter(version -> version.getValue().validate(Data.EMPTY).isEmpty())
+        .filter(version -> version.getValue().validate(Data.EMPTY).faults().isEmpty())
         .map(Map.Entry::getKey)
         .findFirst()
         .orElseThrow(() ->

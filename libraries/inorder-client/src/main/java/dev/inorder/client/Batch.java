@@ -22,6 +22,8 @@ final class Batch {
   private final long start = System.nanoTime();
   private volatile List<ReceivedEvent> events = List.of();
   private volatile @Nullable ReceivedEvent running;
+  private volatile long calledAt;
+  private boolean isInHandler;
   private Duration handling = Duration.ZERO;
   private boolean isDisconnected;
   private boolean isPartial;
@@ -32,13 +34,19 @@ final class Batch {
     this.shared = shared;
   }
 
-  void takeAndHandle(Connection connection, int limit) throws Exception {
+  void takeAndHandle(Connection connection, Inbox.Request request) throws Exception {
     use(connection);
     try {
       if (shared.shutdown().hasBegun()) {
         return;
       }
-      events = shared.inbox().take(connection, limit);
+      var taken = shared.inbox().take(connection, request);
+      if (!request.choice().isEmpty()
+          && !taken.stream().map(Inbox.Request::choiceOf).allMatch(request.choice()::equals)) {
+        throw new SQLException("AroundTransaction needs a node of release 0.6 or later", "0A000");
+      }
+      events = taken;
+      int limit = request.limit();
       isPartial = events.size() < limit && events.stream().allMatch(event -> event.attempt() <= 1);
       if (events.size() == limit) {
         // More may be waiting, which another thread can handle meanwhile.
@@ -61,10 +69,7 @@ final class Batch {
       for (int done = 0; done < events.size(); done++) {
         requireTimeFor(events.size() - done, latest);
         var event = events.get(done);
-        running = event;
-        long before = System.nanoTime();
-        shared.handler().handle(guarded, event);
-        latest = System.nanoTime() - before;
+        latest = call(guarded, event);
         handling = handling.plusNanos(latest);
         requireNotAborted();
         guard.requireOpen();
@@ -77,6 +82,41 @@ final class Batch {
       // A leftover interrupt would fail the pool's next call.
       Thread.interrupted();
     }
+  }
+
+  /** Returns the nanoseconds that the handler has taken. */
+  private long call(Connection guarded, ReceivedEvent event) throws Exception {
+    calledAt = System.nanoTime();
+    running = event;
+    setInHandler(true);
+    try {
+      shared.handler().handle(guarded, event);
+    } finally {
+      setInHandler(false);
+    }
+    return System.nanoTime() - calledAt;
+  }
+
+  private synchronized void setInHandler(boolean value) {
+    isInHandler = value;
+  }
+
+  synchronized boolean exceeds(Duration timeLimit) {
+    return isInHandler && !isAborted && System.nanoTime() - calledAt > timeLimit.toNanos();
+  }
+
+  /**
+   * Rolls the batch back if its handler still exceeds the limit, and returns that handler's event.
+   *
+   * @param then runs before the batch's own thread can go on
+   */
+  synchronized Optional<ReceivedEvent> expire(Duration timeLimit, Runnable then) {
+    if (!exceeds(timeLimit)) {
+      return Optional.empty();
+    }
+    abort();
+    then.run();
+    return Optional.ofNullable(running);
   }
 
   /** Only a whole batch can commit, so one that cannot finish starts no further event. */
@@ -146,10 +186,15 @@ final class Batch {
   }
 
   /** Closes the connection under a handler that does not return, which rolls the batch back. */
-  synchronized void abort() throws SQLException {
+  synchronized void abort() {
     isAborted = true;
     if (inUse != null) {
-      inUse.abort(Runnable::run);
+      BatchGuard.cancelStatement(inUse);
+      try {
+        inUse.abort(Runnable::run);
+      } catch (SQLException e) {
+        shared.log().warn("cannot close the connection of a running handler", e);
+      }
     }
   }
 
@@ -159,7 +204,8 @@ final class Batch {
 
   private void requireNotAborted() throws SQLException {
     if (isAborted) {
-      throw new SQLException("The batch cannot finish within the shutdown timeout", "57014");
+      throw new SQLException(
+          "The batch cannot finish within its time limit or the shutdown timeout", "57014");
     }
   }
 }

@@ -124,6 +124,19 @@ final class BatchGuard {
     run(CLOSE);
   }
 
+  /**
+   * A session that runs a statement does not notice its closed socket, and would keep its locks.
+   */
+  static void cancelStatement(Connection connection) {
+    try {
+      if (driverOf(connection) instanceof PGConnection postgres) {
+        postgres.cancelQuery();
+      }
+    } catch (SQLException | LinkageError lostOrOtherDriver) {
+      // Closing the connection is all that is left.
+    }
+  }
+
   private static Connection driverOf(Connection connection) throws SQLException {
     try {
       return connection.isWrapperFor(PGConnection.class)

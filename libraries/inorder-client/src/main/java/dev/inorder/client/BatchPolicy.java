@@ -12,11 +12,31 @@ final class BatchPolicy {
 
   private final int limit;
   private int suspects;
+  private int retakes;
   private long serialSince;
   private long serialPeriod;
 
   BatchPolicy(int limit) {
     this.limit = limit;
+  }
+
+  int limit() {
+    return limit;
+  }
+
+  /** These events may have been rolled back without a call of {@code fail}. */
+  synchronized void rolledBack(int events) {
+    retakes = Math.max(retakes, events);
+  }
+
+  /**
+   * Whether the next take may get a rolled-back event. Otherwise that is left to the worker that is
+   * about to record its failure.
+   */
+  synchronized boolean nextMayRetake() {
+    boolean may = retakes > 0 || suspects > 0;
+    retakes = Math.max(0, retakes - 1);
+    return may;
   }
 
   synchronized int size(int wanted) {

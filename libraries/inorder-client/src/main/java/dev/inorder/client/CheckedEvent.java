@@ -13,14 +13,20 @@ import dev.inorder.event.TraceParent;
 import dev.inorder.types.FlowType;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** An event whose text can be sent unchanged, with its payload in canonical form. */
 record CheckedEvent(FlowId flowId, Kind kind, Data payload, Optional<String> traceparent) {
+  private static final Pattern MISSING_PART = Pattern.compile("(^|[:/_.#-])null($|[:/_-])");
+
   static CheckedEvent of(NewEvent event) throws AppendRefusedException {
     var flowId = FlowId.parse(event.flowId()).orElseThrow(() -> invalid("/flow_id", FlowId.RULE));
     if (event.eventId() != null && EventId.parse(event.eventId()).isEmpty()) {
       throw invalid("/event_id", EventId.RULE);
     }
+    refuseMissingPart("/flow_id", event.flowId());
+    refuseMissingPart("/event_id", event.eventId());
     var traceparent =
         Optional.ofNullable(event.traceparent())
             .flatMap(TraceParent::parse)
@@ -39,6 +45,17 @@ record CheckedEvent(FlowId flowId, Kind kind, Data payload, Optional<String> tra
         event.expectedSeq(),
         event.schema(),
         traceparent.orElse(null));
+  }
+
+  /** Unrelated events would meet under an ID that was made from a missing value. */
+  private static void refuseMissingPart(String pointer, @Nullable String id)
+      throws AppendRefusedException {
+    if (id != null && id.contains("null") && MISSING_PART.matcher(id).find()) {
+      throw invalid(
+          pointer,
+          "is \"%s\", so a part of it is missing; for a generated ID, save or flush first"
+              .formatted(id));
+    }
   }
 
   private static Kind kind(String kind) throws AppendRefusedException {

@@ -12,7 +12,7 @@ public interface Handler {
 
   /**
    * Handles one event. Writes on the connection take effect exactly once. Anything else that the
-   * method does may be repeated, because another event can roll back the batch; see {@link
+   * method does may be repeated, because its transaction can fail afterwards; see {@link
    * Worker.Builder#external}.
    *
    * @param connection the transaction that took the event; {@code close} is ignored, and {@code

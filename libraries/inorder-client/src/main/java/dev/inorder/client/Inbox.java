@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The SQL that a worker runs for one subscription. */
@@ -15,9 +16,15 @@ final class Inbox {
   private static final String REPLAY =
       "SELECT * FROM %1$s.replay_of(flow_id, seq) WHERE pg_catalog.current_setting('inorder.replays', true) OPERATOR(pg_catalog.<>) '' OFFSET 0";
 
+  /**
+   * The subscription's name, after two settings that are arguments of {@code subscription_take}.
+   */
+  private static final String NAME =
+      "CASE WHEN pg_catalog.concat(pg_catalog.set_config('inorder.retakes', ?, true), pg_catalog.set_config('inorder.event', ?, true)) IS NOT NULL THEN ? END";
+
   private static final String TAKE =
-      "%s; SELECT source, flow_id, seq, event_id, kind, schema, payload, committed_at, traceparent, attempt, replayed_at, is_history, %s FROM %%1$s.take_with_context(?, ?) LEFT JOIN LATERAL (%s) AS replay ON true; %s"
-          .formatted(BatchGuard.ENABLE, BatchGuard.MARK, REPLAY, BatchGuard.DECLARE);
+      "%s; SELECT source, flow_id, seq, event_id, kind, schema, payload, committed_at, traceparent, attempt, replayed_at, is_history, %s FROM %%1$s.take_with_context(%s, ?) LEFT JOIN LATERAL (%s) AS replay ON true; %s"
+          .formatted(BatchGuard.ENABLE, BatchGuard.MARK, NAME, REPLAY, BatchGuard.DECLARE);
 
   private static final String FAIL = "SELECT %s.fail(?, ?, ?, ?, ?)";
   private static final String TRY_LOCK =
@@ -34,16 +41,28 @@ final class Inbox {
     this.subscription = subscription;
   }
 
+  /** What a take asks for. An empty choice stands for any events. */
+  record Request(String choice, int limit, boolean mayRetake) {
+    /** Returns an event without taking it. The caller rolls back. */
+    static final Request LOOK = new Request("look", 1, false);
+
+    static String choiceOf(ReceivedEvent event) {
+      return event.seq() + " " + Objects.toString(event.source(), "") + " " + event.flowId();
+    }
+  }
+
   /** If there are events, the transaction cannot commit until its {@link BatchGuard} allows it. */
-  List<ReceivedEvent> take(Connection connection, int limit) throws SQLException {
+  List<ReceivedEvent> take(Connection connection, Request request) throws SQLException {
     if (connection.getAutoCommit()) {
       throw new SQLException(
           "The worker's connection is in autocommit mode, so events would count as handled before their handler ran. Give it the connection of an open transaction",
           "25P01");
     }
     try (var statement = connection.prepareStatement(schema.in(TAKE))) {
-      statement.setString(1, subscription);
-      statement.setInt(2, limit);
+      statement.setString(1, request.mayRetake() ? "on" : "off");
+      statement.setString(2, request.choice());
+      statement.setString(3, subscription);
+      statement.setInt(4, request.limit());
       List<ReceivedEvent> events = new ArrayList<>();
       statement.execute();
       statement.getMoreResults();

@@ -3,9 +3,6 @@ package dev.inorder.client;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import dev.inorder.client.Worker.JdbcTransactions;
-import dev.inorder.client.WorkerLoop.Shutdown;
-import dev.inorder.client.WorkerLoop.Wakeup;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;

@@ -88,7 +88,8 @@ public final class Outbox {
   /** Short for {@link #append(Connection, NewEvent)} with {@link NewEvent#of}. */
   public long append(Connection connection, String flowId, String kind, String payload)
       throws SQLException {
-    return append(connection, NewEvent.of(flowId, kind, payload));
+    return write(
+        connection, () -> validateAndAppend(connection, NewEvent.of(flowId, kind, payload)));
   }
 
   /**
@@ -235,7 +236,7 @@ public final class Outbox {
     requireTransaction(connection);
     try {
       return write.run();
-    } catch (SQLException e) {
+    } catch (SQLException | RuntimeException | Error e) {
       if (isGuarded) {
         AppendGuard.forbidCommit(connection);
       }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * ProducerClient producer = ProducerClient.builder(URI.create("http://127.0.0.1:8081")).build();
- * AdvanceResult result = producer.advance(NewEvent.of("order:42", "order.paid", "{}").withEventId("42-paid"));
+ * long seq = producer.advance(NewEvent.of("order:42", "order.paid", "{}").withEventId("42-paid")).seq();
  * }</pre>
  *
  * <p>Transient failures are retried with the same event ID and body until the timeout, so an event
@@ -72,16 +72,38 @@ public final class ProducerClient {
     return new Builder(producer);
   }
 
-  /** Appends an event, and returns once it is committed or the timeout has passed. */
-  public AdvanceResult advance(NewEvent event) {
+  /** Short for {@link #advance(NewEvent, Stage)} with {@link Stage#COMMITTED}. */
+  public AdvanceResult.Stored advance(NewEvent event) {
     return advance(event, Stage.COMMITTED);
   }
 
   /**
    * Appends an event and waits for a stage. At the timeout, the result is the stage that it is
    * known to have reached. An interrupt acts like the timeout, and stays set.
+   *
+   * @throws AdvanceFailedException if the event is refused, discarded, or not known to be committed
    */
-  public AdvanceResult advance(NewEvent event, Stage stage) {
+  public AdvanceResult.Stored advance(NewEvent event, Stage stage) {
+    var result = tryAdvance(event, stage);
+    if (result instanceof AdvanceResult.Stored stored) {
+      return stored;
+    }
+    // The event in an unknown result has the payload, which must not reach a log.
+    throw new AdvanceFailedException(
+        result,
+        result instanceof AdvanceResult.Unknown(var sent, var detail)
+            ? "Event %s may be committed, so send it again: %s".formatted(sent.eventId(), detail)
+            : "%s does not take effect in flow %s: %s"
+                .formatted(event.kind(), event.flowId(), result));
+  }
+
+  /** Short for {@link #tryAdvance(NewEvent, Stage)} with {@link Stage#COMMITTED}. */
+  public AdvanceResult tryAdvance(NewEvent event) {
+    return tryAdvance(event, Stage.COMMITTED);
+  }
+
+  /** Like {@link #advance(NewEvent, Stage)}, but returns every result, so check it. */
+  public AdvanceResult tryAdvance(NewEvent event, Stage stage) {
     var named =
         event.eventId() != null
             ? event
@@ -103,8 +125,20 @@ public final class ProducerClient {
    * Erases a flow, which needs the role {@code operate}. It returns once the erasure is committed
    * or the timeout has passed, and is safe to repeat. An interrupt acts like the timeout, and stays
    * set.
+   *
+   * @throws EraseFailedException if the erasure is refused, or not known to be committed
    */
   public EraseResult erase(Erasure erasure) {
+    var result = tryErase(erasure);
+    if (result instanceof EraseResult.Refused || result instanceof EraseResult.Unknown) {
+      throw new EraseFailedException(
+          result, "Flow %s is not known to be erased: %s".formatted(erasure.flowId(), result));
+    }
+    return result;
+  }
+
+  /** Like {@link #erase}, but returns every result, so check it. */
+  public EraseResult tryErase(Erasure erasure) {
     var flowId = FlowId.parse(erasure.flowId());
     if (flowId.isEmpty()) {
       return new EraseResult.Refused(400, "invalid_request", "The flow ID " + FlowId.RULE);

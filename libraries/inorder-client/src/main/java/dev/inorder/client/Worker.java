@@ -1,25 +1,17 @@
 package dev.inorder.client;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
-import dev.inorder.client.WorkerLoop.Shutdown;
-import dev.inorder.client.WorkerLoop.Wakeup;
 import dev.inorder.client.internal.InvalidPayloads;
 import dev.inorder.event.Limits;
-import java.sql.SQLException;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.StringJoiner;
-import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles the events of a subscription in your own PostgreSQL transactions, in order within each
@@ -29,19 +21,17 @@ import javax.sql.DataSource;
  * Worker worker = Worker.builder(dataSource, "stock", (connection, event) -> reserve(connection, event)).start();
  * }</pre>
  *
- * <p>One transaction takes a batch of events, calls the handler for each, and marks them as handled
- * by committing. Batches start at one event, and grow while the handler needs less than 100 ms for
- * them. If an event fails, the batch rolls back, that event's flow is retried with backoff, and the
- * other events are taken again. If batches deadlock, they run one at a time for a while. While the
- * database or the subscription is missing, the worker logs that once and keeps trying.
+ * <p>One transaction takes an event, calls the handler, and marks the event as handled by
+ * committing. If the handler throws or exceeds its time limit, the transaction rolls back, and the
+ * event's flow is retried with backoff. While the database or the subscription is missing, the
+ * worker logs that once and keeps trying.
  *
  * <p>The worker's threads keep the JVM alive until {@link #close}.
  */
 public final class Worker implements AutoCloseable {
   private final WorkerLoop.Shared shared;
-  private final Watchdog watchdog;
   private final String subscription;
-  private final Map<Thread, WorkerLoop> threads = new LinkedHashMap<>();
+  private final WorkerThreads threads;
 
   private Worker(Builder builder) {
     subscription = builder.subscription;
@@ -52,18 +42,13 @@ public final class Worker implements AutoCloseable {
             builder.declaration(),
             new KindCheck(builder.schema, builder.subscription, builder.kinds),
             checked(builder.handler, builder.payloadSchemas),
+            Optional.ofNullable(builder.around),
             new BatchPolicy(builder.batchLimit()),
             builder.log(),
             builder.pollInterval,
             new Wakeup(),
             new Shutdown(builder.shutdownTimeout));
-    for (int i = 1; i <= builder.concurrency; i++) {
-      var loop = new WorkerLoop(shared, builder.batchLimit());
-      var thread = new Thread(loop, "inorder-" + builder.subscription + "-" + i);
-      thread.setDaemon(false);
-      threads.put(thread, loop);
-    }
-    watchdog = new Watchdog(shared, threads, builder.stuckAfter);
+    threads = new WorkerThreads(shared, subscription, builder.stuckAfter, builder.timeLimit);
   }
 
   private static Handler checked(Handler handler, PayloadSchemas schemas) {
@@ -96,7 +81,7 @@ public final class Worker implements AutoCloseable {
    * otherwise empty. A failing event is no outage.
    */
   public Optional<Throwable> outage() {
-    return shared.log().outage().or(watchdog::findStuck).or(shared.kindCheck()::fault);
+    return shared.log().outage().or(threads::findStuck).or(shared.kindCheck()::fault);
   }
 
   /**
@@ -125,21 +110,7 @@ public final class Worker implements AutoCloseable {
   @Override
   public void close() {
     stop();
-    threads.forEach((thread, loop) -> {
-      if (!thread.equals(Thread.currentThread()) && !ends(thread)) {
-        loop.abort();
-        thread.interrupt();
-      }
-    });
-  }
-
-  private boolean ends(Thread thread) {
-    try {
-      NANOSECONDS.timedJoin(thread, shared.shutdown().timeLeft());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    return !thread.isAlive();
+    threads.awaitEnd();
   }
 
   /** Where a subscription starts when it is created, or a kind when it is added. */
@@ -185,7 +156,9 @@ public final class Worker implements AutoCloseable {
     private boolean isExternal;
     private PayloadSchemas payloadSchemas = PayloadSchemas.FIRST;
     private int concurrency = 1;
-    private int batchSize = 100;
+    private int batchSize = 1;
+    private @Nullable AroundTransaction around;
+    private Duration timeLimit = Duration.ofMinutes(1);
     private Duration pollInterval = Duration.ofMillis(100);
     private Duration shutdownTimeout = Duration.ofSeconds(20);
     private Duration stuckAfter = Duration.ofSeconds(20);
@@ -298,7 +271,11 @@ public final class Worker implements AutoCloseable {
       return this;
     }
 
-    /** The limit of events in one transaction: 1 to 1,000. Default: 100. */
+    /**
+     * The limit of events in one transaction: 1 to 1,000. Default: 1. Raise it only for a handler
+     * that does nothing but write in its transaction, because one event's failure repeats the
+     * others of its batch. Batches grow while the handler needs less than 100 ms for them.
+     */
     public Builder batchSize(int events) {
       batchSize = Ranges.require("batch size", events, 1, Limits.BATCH_EVENTS);
       return this;
@@ -316,7 +293,22 @@ public final class Worker implements AutoCloseable {
     }
 
     private int batchLimit() {
-      return isExternal ? 1 : batchSize;
+      return isExternal || around != null ? 1 : batchSize;
+    }
+
+    /** Sets the hook around each event's transaction, which then has one event. */
+    public Builder around(AroundTransaction hook) {
+      around = requireNonNull(hook, "hook");
+      return this;
+    }
+
+    /**
+     * How long the handler may take for an event: 1 ms to 1 day. Then its connection is closed, its
+     * thread is interrupted and replaced, and the event fails. Default: 1 minute.
+     */
+    public Builder timeLimit(Duration limit) {
+      timeLimit = Ranges.require("time limit", limit, Duration.ofMillis(1), Duration.ofDays(1));
+      return this;
     }
 
     /** The longest wait between two polls while idle: 1 ms to 1 hour. Default: 100 ms. */
@@ -333,7 +325,7 @@ public final class Worker implements AutoCloseable {
 
     /**
      * How long a batch may run before it is logged and counts as an {@link Worker#outage}: 1 ms to
-     * 1 hour. It is not interrupted. Default: 20 s.
+     * 1 hour. Default: 20 s.
      */
     public Builder stuckAfter(Duration time) {
       stuckAfter = Ranges.require("stuck-after time", time, Duration.ofMillis(1), LONGEST);
@@ -355,100 +347,8 @@ public final class Worker implements AutoCloseable {
     /** Starts a worker. It does not wait for the database. */
     public Worker start() {
       var worker = new Worker(this);
-      worker.threads.keySet().forEach(Thread::start);
-      Thread.ofPlatform()
-          .name("inorder-" + subscription + "-watchdog")
-          .daemon()
-          .start(worker.watchdog);
+      worker.threads.start(concurrency);
       return worker;
-    }
-  }
-
-  /**
-   * Reports batches that do not end. It uses only the clock, so it also notices a thread that waits
-   * on a dead connection.
-   */
-  static final class Watchdog implements Runnable {
-    private static final long INTERVAL = Duration.ofMillis(250).toNanos();
-
-    private final WorkerLoop.Shared shared;
-    private final Map<Thread, WorkerLoop> threads;
-    private final Duration limit;
-    private final Set<Batch> logged = new HashSet<>();
-
-    Watchdog(WorkerLoop.Shared shared, Map<Thread, WorkerLoop> threads, Duration limit) {
-      this.shared = shared;
-      this.threads = threads;
-      this.limit = limit;
-    }
-
-    Optional<Throwable> findStuck() {
-      return threads.keySet().stream()
-          .flatMap(thread -> stuckBatch(thread).map(batch -> describe(thread, batch)).stream())
-          .findFirst();
-    }
-
-    @Override
-    public void run() {
-      while (!shared.shutdown().beginsWithin(INTERVAL)) {
-        Set<Batch> stuck = new HashSet<>();
-        for (var thread : threads.keySet()) {
-          stuckBatch(thread).filter(stuck::add).ifPresent(batch -> logOnce(thread, batch));
-        }
-        if (logged.retainAll(stuck) && logged.isEmpty()) {
-          shared.log().info("no batch is stuck any more");
-        }
-      }
-    }
-
-    private void logOnce(Thread thread, Batch batch) {
-      // During an outage, which is logged already, every attempt may wait for the pool's timeout.
-      boolean isKnown = batch.events().isEmpty() && shared.log().outage().isPresent();
-      if (!isKnown && logged.add(batch)) {
-        var stuck = describe(thread, batch);
-        shared.log().warn(String.valueOf(stuck.getMessage()), stuck);
-      }
-    }
-
-    private Optional<Batch> stuckBatch(Thread thread) {
-      return Optional.ofNullable(threads.get(thread))
-          .flatMap(WorkerLoop::batch)
-          .filter(batch -> batch.age().compareTo(limit) > 0);
-    }
-
-    /** Has the stack trace of the stuck thread. */
-    private static Throwable describe(Thread thread, Batch batch) {
-      var stuck =
-          new TimeoutException(
-              "%s is stuck for %d s in %s"
-                  .formatted(thread.getName(), batch.age().toSeconds(), batch.progress()));
-      stuck.setStackTrace(thread.getStackTrace());
-      return stuck;
-    }
-  }
-
-  /** Borrows a connection for each transaction, and returns it in the autocommit mode it had. */
-  record JdbcTransactions(DataSource dataSource) implements Transactions {
-    @Override
-    public void run(Work work) throws Exception {
-      try (var connection = dataSource.getConnection()) {
-        boolean autoCommit = connection.getAutoCommit();
-        connection.setAutoCommit(false);
-        try {
-          work.run(connection);
-          connection.commit();
-        } catch (Exception | Error e) {
-          try {
-            // In this order: turning autocommit on commits an open transaction.
-            connection.rollback();
-            connection.setAutoCommit(autoCommit);
-          } catch (SQLException broken) {
-            e.addSuppressed(broken);
-          }
-          throw e;
-        }
-        connection.setAutoCommit(autoCommit);
-      }
     }
   }
 }

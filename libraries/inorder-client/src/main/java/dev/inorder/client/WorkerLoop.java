@@ -1,11 +1,10 @@
 package dev.inorder.client;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +32,7 @@ final class WorkerLoop implements Runnable {
       Declaration declaration,
       KindCheck kindCheck,
       Handler handler,
+      Optional<AroundTransaction> around,
       BatchPolicy policy,
       WorkerLog log,
       Duration pollInterval,
@@ -47,19 +47,39 @@ final class WorkerLoop implements Runnable {
     OUTAGE
   }
 
+  /** Rolls back the transaction that has only looked for an event. */
+  private static final class Looked extends Exception {
+    Looked() {
+      super(null, null, false, false);
+    }
+  }
+
   private final Shared shared;
   private final BatchPolicy policy;
   private final WorkerLog log;
   private final AdaptiveBatchSize batchSize;
   private volatile @Nullable Batch current;
+  private volatile boolean isRetired;
+  private Optional<ReceivedEvent> conflicted = Optional.empty();
   private int conflicts;
   private long committedAt = System.nanoTime();
 
-  WorkerLoop(Shared shared, int batchSize) {
+  WorkerLoop(Shared shared) {
     this.shared = shared;
     this.policy = shared.policy();
     this.log = shared.log();
-    this.batchSize = new AdaptiveBatchSize(batchSize);
+    this.batchSize = new AdaptiveBatchSize(policy.limit());
+  }
+
+  /** Takes the place of a thread whose handler has exceeded its time limit. */
+  void runAfterFailure(ReceivedEvent event, Throwable error) {
+    fail(event, error);
+    run();
+  }
+
+  /** Ends the loop when its batch returns, because another thread has taken its place. */
+  void retire() {
+    isRetired = true;
   }
 
   @Override
@@ -73,6 +93,9 @@ final class WorkerLoop implements Runnable {
       var batch = new Batch(shared);
       current = batch;
       var outcome = step(batch);
+      if (isRetired) {
+        return;
+      }
       // A wake-up is about one source, and a take reads only one. If the only wake-up has been
       // served, another take would find nothing.
       if (signals == 1 && batch.isPartial() && outcome == Outcome.HANDLED) {
@@ -81,6 +104,7 @@ final class WorkerLoop implements Runnable {
       }
       current = null;
       if (outcome == Outcome.OUTAGE) {
+        policy.rolledBack(Math.max(1, batch.events().size()));
         log.outage().ifPresent(shared.declaration()::repeatAfter);
       } else {
         log.available();
@@ -112,11 +136,7 @@ final class WorkerLoop implements Runnable {
       return;
     }
     var progress = batch.progress();
-    try {
-      batch.abort();
-    } catch (SQLException e) {
-      log.warn("cannot close the connection of a running handler", e);
-    }
+    batch.abort();
     log.abandoned(progress);
   }
 
@@ -131,16 +151,81 @@ final class WorkerLoop implements Runnable {
     try {
       shared.declaration().runIfDue(shared.transactions(), log);
       shared.kindCheck().runIfDue(shared.transactions(), log);
+      if (shared.around().isPresent()) {
+        var event = conflicted.isPresent() ? conflicted : look();
+        conflicted = Optional.empty();
+        return event.map(next -> runAround(batch, next)).orElse(Outcome.IDLE);
+      }
+      take(batch, "");
+    } catch (Exception | Error e) {
+      return recover(batch, e);
+    }
+    return committed(batch);
+  }
+
+  private Optional<ReceivedEvent> look() throws Exception {
+    var found = new AtomicReference<Optional<ReceivedEvent>>(Optional.empty());
+    try {
       shared
           .transactions()
           .run(connection -> {
-            if (!policy.isSerial(System.nanoTime()) || shared.inbox().tryLock(connection)) {
-              batch.takeAndHandle(connection, policy.size(batchSize.size()));
-            }
+            found.set(shared.inbox().take(connection, Inbox.Request.LOOK).stream().findFirst());
+            throw new Looked();
           });
-    } catch (Exception | Error e) {
-      return batch.isAborted() ? Outcome.OUTAGE : recover(batch, e);
+    } catch (Looked _) {
+      // The transaction has rolled back, as intended.
     }
+    return found.get();
+  }
+
+  /** The hook sees the transaction's error, but cannot change what follows from it. */
+  private Outcome runAround(Batch batch, ReceivedEvent event) {
+    var hasRun = new AtomicBoolean();
+    var failure = new AtomicReference<@Nullable Throwable>();
+    Callable<Boolean> transaction =
+        () -> {
+          if (!hasRun.getAndSet(true)) {
+            try {
+              take(batch, Inbox.Request.choiceOf(event));
+            } catch (Exception | Error e) {
+              failure.set(e);
+              throw e;
+            }
+          }
+          return true;
+        };
+    try {
+      shared.around().orElseThrow().run(event, transaction);
+      if (!hasRun.get()) {
+        throw new IllegalStateException("AroundTransaction must call its second argument");
+      }
+    } catch (Exception | Error e) {
+      if (!hasRun.get()) {
+        return fail(event, e);
+      }
+      if (failure.get() == null) {
+        log.warn("AroundTransaction failed after the commit", e);
+      }
+    }
+    var error = failure.get();
+    var outcome = error == null ? committed(batch) : recover(batch, error);
+    // Another thread was faster or has the turn, and more events may be waiting.
+    return outcome == Outcome.IDLE ? Outcome.CONFLICT : outcome;
+  }
+
+  private void take(Batch batch, String choice) throws Exception {
+    shared
+        .transactions()
+        .run(connection -> {
+          if (!policy.isSerial(System.nanoTime()) || shared.inbox().tryLock(connection)) {
+            batch.takeAndHandle(
+                connection,
+                new Inbox.Request(choice, policy.size(batchSize.size()), policy.nextMayRetake()));
+          }
+        });
+  }
+
+  private Outcome committed(Batch batch) {
     if (batch.events().isEmpty()) {
       return Outcome.IDLE;
     }
@@ -153,6 +238,9 @@ final class WorkerLoop implements Runnable {
   }
 
   private Outcome recover(Batch batch, Throwable error) {
+    if (batch.isAborted()) {
+      return Outcome.OUTAGE;
+    }
     int events = batch.events().size();
     // A failed event is retried alone, and failing again says nothing about the others.
     if (events != 1) {
@@ -160,6 +248,8 @@ final class WorkerLoop implements Runnable {
     }
     if (SqlErrors.isConflict(error) && (events != 1 || ++conflicts < CONFLICTS)) {
       policy.conflicted(System.nanoTime());
+      policy.rolledBack(events);
+      conflicted = batch.events().stream().findFirst();
       log.retrying(events, "one batch at a time", error);
       return Outcome.CONFLICT;
     }
@@ -219,78 +309,6 @@ final class WorkerLoop implements Runnable {
     /** After a pause or a rollback, the past says little about the next events. */
     void restart() {
       size = 1;
-    }
-  }
-
-  /** Whether a worker is stopping, and how long its batches have left. Times are in nanoseconds. */
-  static final class Shutdown {
-    private final CountDownLatch begun = new CountDownLatch(1);
-    private final Duration timeout;
-    private volatile long deadline;
-
-    Shutdown(Duration timeout) {
-      this.timeout = timeout;
-    }
-
-    /** Only the first call starts the timeout. */
-    synchronized void begin() {
-      if (!hasBegun()) {
-        deadline = System.nanoTime() + timeout.toNanos();
-        begun.countDown();
-      }
-    }
-
-    boolean hasBegun() {
-      return begun.getCount() == 0;
-    }
-
-    long timeLeft() {
-      return hasBegun() ? deadline - System.nanoTime() : Long.MAX_VALUE;
-    }
-
-    boolean beginsWithin(long time) {
-      try {
-        return begun.await(time, NANOSECONDS);
-      } catch (InterruptedException e) {
-        // A stray interrupt that was meant for a handler does not stop the worker.
-        return hasBegun();
-      }
-    }
-  }
-
-  /** Ends one thread's wait. A signal that finds no thread waiting is kept for the next. */
-  static final class Wakeup {
-    private long signals;
-    private boolean isClosed;
-
-    synchronized void signal() {
-      signals++;
-      notify();
-    }
-
-    /** Ends the wait of a thread that is waiting now, and counts as no signal. */
-    synchronized void nudge() {
-      notify();
-    }
-
-    /** Ends all waits, now and later. */
-    synchronized void close() {
-      isClosed = true;
-      notifyAll();
-    }
-
-    /** Returns the number of signals. Without one, it may also return before the time is over. */
-    synchronized long await(long nanoseconds) {
-      try {
-        if (signals == 0 && !isClosed) {
-          NANOSECONDS.timedWait(this, nanoseconds);
-        }
-      } catch (InterruptedException e) {
-        // A stray interrupt that was meant for a handler only ends this wait.
-      }
-      long count = signals;
-      signals = 0;
-      return count;
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.inorder.spring;
 import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toSet;
 
+import dev.inorder.client.AroundTransaction;
 import dev.inorder.client.ReceivedEvent;
 import dev.inorder.client.Transactions;
 import dev.inorder.spring.internal.Handlers;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -18,6 +21,7 @@ import org.springframework.util.function.SingletonSupplier;
 final class DirectHandlers implements Handlers {
   private final SpringTransactions transactions;
   private final Traces traces;
+  private final ObjectProvider<AroundTransaction> around;
   private final SingletonSupplier<Map<String, Subscription>> subscriptions;
   private final SingletonSupplier<PayloadMapper> mapper;
 
@@ -25,6 +29,7 @@ final class DirectHandlers implements Handlers {
       ConfigurableListableBeanFactory beans, SpringTransactions transactions, Traces traces) {
     this.transactions = transactions;
     this.traces = traces;
+    this.around = beans.getBeanProvider(AroundTransaction.class);
     this.subscriptions =
         SingletonSupplier.of(() -> new HandlerScanner(beans, transactions).scanAll());
     this.mapper = SingletonSupplier.of(() -> PayloadMapper.of(beans));
@@ -55,6 +60,11 @@ final class DirectHandlers implements Handlers {
   @Override
   public void run(Transactions.Work work) throws Exception {
     transactions.run(work);
+  }
+
+  @Override
+  public void around(ReceivedEvent event, Callable<?> transaction) throws Exception {
+    around.getIfAvailable(() -> (_, own) -> own.call()).run(event, transaction);
   }
 
   @Override

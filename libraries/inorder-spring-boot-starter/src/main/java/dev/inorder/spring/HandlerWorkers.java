@@ -1,5 +1,6 @@
 package dev.inorder.spring;
 
+import dev.inorder.client.AroundTransaction;
 import dev.inorder.client.Notifications;
 import dev.inorder.client.Worker;
 import java.text.MessageFormat;
@@ -12,6 +13,7 @@ import java.util.TreeSet;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.SmartLifecycle;
 
@@ -24,6 +26,7 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
   private final InorderProperties properties;
   private final Metrics metrics;
   private final Traces traces;
+  private final ObjectProvider<AroundTransaction> around;
   private final Map<String, Worker.Builder> builders = new TreeMap<>();
   private final Set<String> kinds = new TreeSet<>();
   private final Set<String> fromNow = new TreeSet<>();
@@ -35,7 +38,9 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
       SpringTransactions transactions,
       InorderProperties properties,
       Metrics metrics,
-      Traces traces) {
+      Traces traces,
+      ObjectProvider<AroundTransaction> around) {
+    this.around = around;
     this.scanner = scanner;
     this.transactions = transactions;
     this.properties = properties;
@@ -68,12 +73,14 @@ final class HandlerWorkers implements SmartInitializingSingleton, SmartLifecycle
             .expect(subscription.kinds())
             .formerly(subscription.formerly())
             .concurrency(settings.concurrency())
-            .batchSize(settings.batchSize())
+            .batchSize(subscription.batchSize().orElse(settings.batchSize()))
+            .timeLimit(subscription.timeLimit().orElse(settings.timeLimit()))
             .pollInterval(settings.pollInterval())
             .shutdownTimeout(settings.shutdownTimeout())
             .stuckAfter(settings.stuckAfter())
             .logger(new CommonsLogger(Worker.class))
             .listener(metrics.listener(name));
+    around.ifAvailable(builder::around);
     if (settings.declare()) {
       builder.subscribe(subscription.kinds(), subscription.from());
     }

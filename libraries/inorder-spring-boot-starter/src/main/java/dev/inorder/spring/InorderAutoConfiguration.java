@@ -1,5 +1,6 @@
 package dev.inorder.spring;
 
+import dev.inorder.client.AroundTransaction;
 import dev.inorder.client.Outbox;
 import dev.inorder.client.internal.FastAppend;
 import dev.inorder.spring.Metrics.MicrometerMetrics;
@@ -80,8 +81,9 @@ public final class InorderAutoConfiguration {
 
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-  static TransactionalListeners inorderTransactionalListeners() {
-    return new TransactionalListeners();
+  static TransactionalListeners inorderTransactionalListeners(
+      ConfigurableListableBeanFactory beans) {
+    return new TransactionalListeners(beans);
   }
 
   @Bean
@@ -99,8 +101,7 @@ public final class InorderAutoConfiguration {
         transactions,
         PayloadMapper.of(beans),
         metrics,
-        traces,
-        beans.getBean(TransactionalListeners.class));
+        traces);
   }
 
   @Bean
@@ -118,7 +119,12 @@ public final class InorderAutoConfiguration {
   @Bean
   HandlerWorkers inorderWorkers(ConfigurableListableBeanFactory beans) {
     return new HandlerWorkers(
-        new HandlerScanner(beans, transactions), transactions, properties, metrics(beans), traces);
+        new HandlerScanner(beans, transactions),
+        transactions,
+        properties,
+        metrics(beans),
+        traces,
+        beans.getBeanProvider(AroundTransaction.class));
   }
 
   @Bean

@@ -21,10 +21,9 @@ import java.lang.annotation.Target;
  * reads the payload into the parameter's type; a {@code String} gets the JSON text.
  *
  * <p>The method runs in the transaction that took the event, so its JDBC and JPA writes take effect
- * exactly once. Other side effects may be repeated, because a transaction holds a batch of events
- * unless the method is {@link #external}. The JPA persistence context is flushed and cleared after
- * each event. If the method throws, the event is retried with backoff, and later events of its flow
- * wait.
+ * exactly once. Other side effects may be repeated, because the transaction can fail afterwards.
+ * The JPA persistence context is flushed and cleared after each event. If the method throws, the
+ * event is retried with backoff, and later events of its flow wait.
  *
  * <p>An event that no method handles fails too, and is never skipped. To ignore kinds, narrow the
  * subscription or add an empty method for them.
@@ -76,8 +75,20 @@ public @interface InorderHandler {
   String formerly() default "";
 
   /**
+   * The limit of events in one transaction, for all of the subscription's methods; see {@link
+   * Worker.Builder#batchSize}. Default: the property {@code inorder.handlers.batch-size}, or 1.
+   */
+  int batchSize() default 0;
+
+  /**
+   * How long each of the subscription's methods may take, such as {@code 5m}; may be a <code>
+   * ${property}</code>. Default: the property {@code inorder.handlers.time-limit}, or 1 minute.
+   */
+  String timeLimit() default "";
+
+  /**
    * States that the method calls something outside its transaction. Each transaction of its
-   * subscription then has one event; see {@link Worker.Builder#external}.
+   * subscription then has one event, and its methods may begin other transactions.
    */
   boolean external() default false;
 }

@@ -35,8 +35,8 @@ import org.springframework.transaction.IllegalTransactionStateException;
  * <p>An event records the current trace, unless it has a {@code traceparent} of its own.
  *
  * <p>If an append fails, the transaction cannot commit, even if the exception is caught. To append
- * for an application event, use {@code @EventListener}: Spring may delay or drop the call of a
- * {@code @TransactionalEventListener}.
+ * for an application event, use {@code @EventListener}. A {@code BEFORE_COMMIT} listener is
+ * refused, because Spring may drop its call.
  */
 public class InorderOutbox {
   private static final SQLExceptionTranslator TRANSLATOR = new SQLExceptionSubclassTranslator();
@@ -46,16 +46,13 @@ public class InorderOutbox {
   private final PayloadMapper mapper;
   private final Metrics metrics;
   private final Traces traces;
-  private final TransactionalListeners listeners;
 
   InorderOutbox(
       Outbox outbox,
       SpringTransactions transactions,
       PayloadMapper mapper,
       Metrics metrics,
-      Traces traces,
-      TransactionalListeners listeners) {
-    this.listeners = listeners;
+      Traces traces) {
     this.outbox = outbox;
     this.transactions = transactions;
     this.mapper = mapper;
@@ -141,7 +138,6 @@ public class InorderOutbox {
   }
 
   private long inTransaction(Supplier<NewEvent> event) {
-    listeners.checkCallers();
     var result = "error";
     try {
       long seq =
@@ -164,7 +160,6 @@ public class InorderOutbox {
   }
 
   private long eraseInTransaction(Supplier<Erasure> erasure) {
-    listeners.checkCallers();
     try {
       return transactions.append("erase", connection -> outbox.erase(connection, erasure.get()));
     } catch (EraseRefusedException e) {

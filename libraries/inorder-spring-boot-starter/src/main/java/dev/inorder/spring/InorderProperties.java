@@ -64,6 +64,7 @@ record InorderProperties(
    * @param declare Whether handler methods create their subscriptions and add their kinds to them.
    * @param concurrency Threads per subscription, 1 to 256. Each uses a pooled connection.
    * @param batchSize Limit of events in one transaction, 1 to 1000.
+   * @param timeLimit How long a handler may take before it is interrupted and its event fails.
    * @param pollInterval Longest wait between two polls while idle.
    * @param shutdownTimeout How long shutdown waits for a running batch before rolling it back.
    * @param stuckAfter How long a batch may run before it is logged and health is down.
@@ -72,7 +73,8 @@ record InorderProperties(
       @DefaultValue("true") boolean enabled,
       @DefaultValue("true") boolean declare,
       @DefaultValue("1") int concurrency,
-      @DefaultValue("100") int batchSize,
+      @DefaultValue("1") int batchSize,
+      @DefaultValue("1m") Duration timeLimit,
       @DefaultValue("100ms") Duration pollInterval,
       @DefaultValue("20s") Duration shutdownTimeout,
       @DefaultValue("20s") Duration stuckAfter) {}

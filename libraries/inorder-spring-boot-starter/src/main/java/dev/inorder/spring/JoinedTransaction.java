@@ -38,6 +38,7 @@ final class JoinedTransaction implements TransactionSynchronization {
 
   private final Key key;
   private boolean isSuspended;
+  private boolean isCommitting;
   private boolean isCompleting;
   private int failedAppends;
   private Runnable committed = () -> {};
@@ -62,6 +63,16 @@ final class JoinedTransaction implements TransactionSynchronization {
     TransactionSynchronizationManager.registerSynchronization(created);
     TransactionSynchronizationManager.bindResource(key, created);
     return created;
+  }
+
+  /** Whether the current transaction has begun to call its {@code beforeCommit} callbacks. */
+  static boolean isCommitting() {
+    return TransactionSynchronizationManager.isSynchronizationActive()
+        && TransactionSynchronizationManager.getSynchronizations().stream()
+            .anyMatch(each ->
+                each instanceof JoinedTransaction joined
+                    && joined.isCommitting
+                    && !joined.hasEnded());
   }
 
   Connection connection() {
@@ -125,13 +136,16 @@ final class JoinedTransaction implements TransactionSynchronization {
   @Override
   public void suspend() {
     isSuspended = true;
-    OtherConnections.suspended();
   }
 
   @Override
   public void resume() {
     isSuspended = false;
-    OtherConnections.resumed();
+  }
+
+  @Override
+  public void beforeCommit(boolean readOnly) {
+    isCommitting = true;
   }
 
   @Override

@@ -204,6 +204,7 @@ final class SpringTransactions implements Transactions {
     }
     transaction.onCommit(wakeups::committed);
     try {
+      TransactionalListeners.refuseIfRunning();
       if (outboxDouble != null) {
         return append.run(outboxDouble.connection());
       }

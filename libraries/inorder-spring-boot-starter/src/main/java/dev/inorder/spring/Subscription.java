@@ -5,30 +5,28 @@ import dev.inorder.client.ReceivedEvent;
 import dev.inorder.client.Worker;
 import dev.inorder.event.Kind;
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
+import org.springframework.boot.convert.DurationStyle;
 
 /** Routes the events of one subscription to its handler methods. */
 final class Subscription implements Handler {
   private static final String ANY_SOURCE = "";
-  private static final Log LOG = LogFactory.getLog(InorderHandler.class);
 
   private final String name;
   private final Map<String, Map<Selector, HandlerMethod>> methods = new TreeMap<>();
-  private final Set<HandlerMethod> warned = ConcurrentHashMap.newKeySet();
   private Worker.From from = Worker.From.UNSTATED;
   private String formerly = "";
+  private int batchSize;
+  private String timeLimit = "";
   private boolean isExternal;
 
   /** Which events of a kind a method gets. */
@@ -66,6 +64,8 @@ final class Subscription implements Handler {
     }
     from = agreed(method, "from", from, annotation.from(), Worker.From.UNSTATED);
     formerly = agreed(method, "formerly", formerly, resolve.apply(annotation.formerly()), "");
+    batchSize = agreed(method, "batchSize", batchSize, annotation.batchSize(), 0);
+    timeLimit = agreed(method, "timeLimit", timeLimit, resolve.apply(annotation.timeLimit()), "");
     isExternal |= annotation.external();
   }
 
@@ -111,6 +111,16 @@ final class Subscription implements Handler {
     return formerly;
   }
 
+  Optional<Integer> batchSize() {
+    return Optional.of(batchSize).filter(size -> size != 0);
+  }
+
+  Optional<Duration> timeLimit() {
+    return Optional.of(timeLimit)
+        .filter(text -> !text.isEmpty())
+        .map(DurationStyle::detectAndParse);
+  }
+
   boolean isExternal() {
     return isExternal;
   }
@@ -145,7 +155,11 @@ final class Subscription implements Handler {
                     "No @InorderHandler method of subscription %s handles %s from source %s with schema %d, only from %s. Add one, which may be empty. A method reads version 1 unless it lists others, as in schema = {1, 2}, or has schema = InorderHandler.ANY_SCHEMA"
                         .formatted(
                             name, event.kind(), event.source(), event.schema(), ofKind.keySet())));
-    call(method, event);
+    if (isExternal) {
+      method.call(event);
+    } else {
+      OtherConnections.refuseIn(method, event);
+    }
   }
 
   /** A version that nobody expects must not end at the empty method of a wider kind. */
@@ -157,29 +171,6 @@ final class Subscription implements Handler {
             each -> Stream.of(new Selector(each, event.schema()), new Selector(each, ANY_SCHEMA)))
         .filter(ofKind::containsKey)
         .findFirst();
-  }
-
-  private void call(HandlerMethod method, ReceivedEvent event) throws Exception {
-    if (isExternal || warned.contains(method)) {
-      method.call(event);
-      return;
-    }
-    try (var others = OtherConnections.watch()) {
-      try {
-        method.call(event);
-      } finally {
-        // A call that throws is the one whose write is repeated.
-        others.finding().ifPresent(finding -> warnOnce(method, finding));
-      }
-    }
-  }
-
-  private void warnOnce(HandlerMethod method, String finding) {
-    if (warned.add(method)) {
-      LOG.warn(
-          "@InorderHandler method %s of subscription %s %s. What it writes there is repeated whenever the event is retried. Write in the handler's own transaction, with the primary DataSource and the default propagation. If it only reads there, use @Transactional(readOnly = true); if the effect is meant to be outside, make it idempotent and set external = true"
-              .formatted(method, name, finding));
-    }
   }
 
   private Map<Selector, HandlerMethod> methodsOf(String kind) {

@@ -1,33 +1,29 @@
 package dev.inorder.spring;
 
 import java.lang.reflect.Method;
-import java.util.Arrays;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicLong;
-import org.apache.commons.logging.LogFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.EventListenerFactory;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.dao.InvalidDataAccessApiUsageException;
+import org.springframework.transaction.event.TransactionPhase;
+import org.springframework.transaction.event.TransactionalApplicationListenerMethodAdapter;
 import org.springframework.transaction.event.TransactionalEventListener;
-import org.springframework.util.ClassUtils;
 
 /**
- * Warns when a {@code @TransactionalEventListener} appends. Spring offers every listener method to
- * this factory, which only takes note of it.
+ * Refuses appends from a {@code BEFORE_COMMIT} listener. Spring silently drops such a listener's
+ * call if its event is published during the commit, which would leave a row without its event.
  */
-final class TransactionalListeners implements EventListenerFactory, Ordered {
-  /** Searching the stack takes time, so only a sample of the later appends is checked. */
-  private static final int ALWAYS_CHECKED = 1_000;
-
-  private static final int SAMPLE = 100;
-  private static final StackWalker STACK =
-      StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
-
-  private final Set<Method> unreported = ConcurrentHashMap.newKeySet();
-  private final AtomicLong appends = new AtomicLong();
+record TransactionalListeners(ConfigurableListableBeanFactory beans)
+    implements EventListenerFactory, Ordered {
+  private static final String REMEDY = "Append directly, or from an @EventListener";
+  private static final ScopedValue<String> RUNNING = ScopedValue.newInstance();
 
   @Override
   public int getOrder() {
@@ -36,43 +32,51 @@ final class TransactionalListeners implements EventListenerFactory, Ordered {
 
   @Override
   public boolean supportsMethod(Method method) {
-    if (AnnotatedElementUtils.hasAnnotation(method, TransactionalEventListener.class)) {
-      unreported.add(method);
-    }
-    return false;
+    var listener =
+        AnnotatedElementUtils.findMergedAnnotation(method, TransactionalEventListener.class);
+    return listener != null && listener.phase() == TransactionPhase.BEFORE_COMMIT;
   }
 
   @Override
   public ApplicationListener<?> createApplicationListener(
       String bean, Class<?> type, Method method) {
-    throw new IllegalStateException("This factory supports no method");
+    var name = type.getName() + "." + method.getName();
+    return new TransactionalApplicationListenerMethodAdapter(bean, type, method) {
+      @Override
+      public void onApplicationEvent(ApplicationEvent event) {
+        if (JoinedTransaction.isCommitting() && dependsOnOutbox(bean)) {
+          throw new InvalidDataAccessApiUsageException(
+              "Spring would never call the BEFORE_COMMIT listener %s, which can append, because its event is published during the commit. %s"
+                  .formatted(name, REMEDY));
+        }
+        super.onApplicationEvent(event);
+      }
+
+      @Override
+      public void processEvent(ApplicationEvent event) {
+        ScopedValue.where(RUNNING, name).run(() -> super.processEvent(event));
+      }
+    };
   }
 
-  /** Warns once of each listener that is found among the callers. */
-  void checkCallers() {
-    if (!unreported.isEmpty()
-        && (appends.incrementAndGet() <= ALWAYS_CHECKED
-            || ThreadLocalRandom.current().nextInt(SAMPLE) == 0)) {
-      STACK.forEach(this::check);
+  static void refuseIfRunning() {
+    if (RUNNING.isBound()) {
+      throw new InvalidDataAccessApiUsageException(
+          "%s appends from a BEFORE_COMMIT listener, whose calls Spring can drop or delay. %s"
+              .formatted(RUNNING.get(), REMEDY));
     }
   }
 
-  private void check(StackWalker.StackFrame frame) {
-    unreported.stream()
-        .filter(method ->
-            method.getDeclaringClass() == frame.getDeclaringClass()
-                && method.getName().equals(frame.getMethodName())
-                && Arrays.equals(
-                    method.getParameterTypes(), frame.getMethodType().parameterArray()))
-        .findFirst()
-        .filter(unreported::remove)
-        .ifPresent(TransactionalListeners::warn);
-  }
-
-  private static void warn(Method method) {
-    LogFactory.getLog(TransactionalListeners.class)
-        .warn(
-            "%s appends from a @TransactionalEventListener. Spring can drop or delay its calls, and a crash loses those after the commit. Append directly, or from an @EventListener"
-                .formatted(ClassUtils.getQualifiedMethodName(method)));
+  private boolean dependsOnOutbox(String bean) {
+    beans.getBean(bean); // A lazy bean has no known dependencies before it exists.
+    Set<String> users = new HashSet<>();
+    var next = new ArrayDeque<>(List.of(beans.getBeanNamesForType(InorderOutbox.class)));
+    while (!next.isEmpty()) {
+      var name = next.pop();
+      if (users.add(name)) {
+        next.addAll(List.of(beans.getDependentBeans(name)));
+      }
+    }
+    return users.contains(bean);
   }
 }

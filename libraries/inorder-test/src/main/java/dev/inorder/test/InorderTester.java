@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElseGet;
 import static java.util.stream.Collectors.joining;
 
 import dev.inorder.client.ReceivedEvent;
+import dev.inorder.client.Transactions;
 import dev.inorder.event.Data;
 import dev.inorder.event.Event;
 import dev.inorder.event.EventId;
@@ -273,13 +274,18 @@ public final class InorderTester {
   record HandlerRuns(Handlers handlers, EventLog log) {
     /** Returns what the handler or its commit threw, after the rollback; null if it succeeded. */
     @Nullable Throwable run(String subscription, ReceivedEvent event) {
+      var failure = new AtomicReference<@Nullable Throwable>();
+      Transactions.Work work =
+          TransactionSynchronizationManager.isActualTransactionActive()
+              ? connection -> failure.set(runNested(subscription, connection, event))
+              : connection -> handlers.handle(subscription, connection, event);
       try {
-        if (!TransactionSynchronizationManager.isActualTransactionActive()) {
-          handlers.run(connection -> handlers.handle(subscription, connection, event));
-          return null;
-        }
-        var failure = new AtomicReference<@Nullable Throwable>();
-        handlers.run(connection -> failure.set(runNested(subscription, connection, event)));
+        handlers.around(
+            event,
+            () -> {
+              handlers.run(work);
+              return true;
+            });
         return failure.get();
       } catch (Exception | Error e) {
         return e;

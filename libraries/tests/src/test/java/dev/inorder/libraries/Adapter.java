@@ -26,7 +26,7 @@ enum Adapter {
   SPRING_JPA;
 
   record Bean(DataSource dataSource, Handler handler) {
-    @InorderHandler(subscription = "${name}")
+    @InorderHandler(subscription = "${name}", batchSize = 100)
     void handle(ReceivedEvent event) throws Exception {
       handler.handle(DataSourceUtils.getConnection(dataSource), event);
     }
@@ -35,6 +35,7 @@ enum Adapter {
   AutoCloseable start(DataSource dataSource, String subscription, Handler handler) {
     if (this == PLAIN) {
       return Worker.builder(dataSource, subscription, handler)
+          .batchSize(100)
           .pollInterval(Duration.ofMillis(20))
           .start();
     }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.inorder.client.AdvanceFailedException;
 import dev.inorder.client.AdvanceResult;
 import dev.inorder.client.AdvanceResult.Applied;
 import dev.inorder.client.AdvanceResult.Committed;
@@ -16,6 +17,7 @@ import dev.inorder.client.AdvanceResult.Refused;
 import dev.inorder.client.AdvanceResult.Stale;
 import dev.inorder.client.AdvanceResult.Stored;
 import dev.inorder.client.AdvanceResult.Unknown;
+import dev.inorder.client.EraseFailedException;
 import dev.inorder.client.EraseResult;
 import dev.inorder.client.Erasure;
 import dev.inorder.client.FlowState;
@@ -79,7 +81,8 @@ class HttpIT {
       for (var name : List.of("placed", "paid", "shipped")) {
         assertThat(producer.readFlow(id, "order"))
             .isEqualTo(outbox.readFlow(connection, id, "order"));
-        producer.advance(NewEvent.of(id, "order." + name, "{\"total\":12.50,\"a\":\"\\u0000\"}"));
+        producer.tryAdvance(
+            NewEvent.of(id, "order." + name, "{\"total\":12.50,\"a\":\"\\u0000\"}"));
       }
       assertThat(producer.readFlow(id, "order")).isEqualTo(new FlowState(3, "shipped", List.of()));
       assertThat(producer.readEvents(id, 1))
@@ -102,31 +105,38 @@ class HttpIT {
   void resultNamesOnlyTheStageThatIsKnown() {
     var event =
         NewEvent.of(flow + "/订单 ?#%", "order.placed", "{\"total\":1}").withEventId(flow + " \"é");
-    assertThat(producer.advance(event)).isEqualTo(new Committed(flow + " \"é", 1));
-    assertThat(producer.advance(event, Stage.ACCEPTED))
+    assertThat(producer.tryAdvance(event)).isEqualTo(new Committed(flow + " \"é", 1));
+    assertThat(producer.tryAdvance(event, Stage.ACCEPTED))
         .isInstanceOf(Stored.class)
         .isNotInstanceOf(Committed.class);
-    assertThat(producer.advance(event, Stage.APPLIED)).isEqualTo(new Applied(flow + " \"é", 1));
+    assertThat(producer.tryAdvance(event, Stage.APPLIED)).isEqualTo(new Applied(flow + " \"é", 1));
   }
 
   @Test
   void builtInFlowWorksToo() {
     var event =
         NewEvent.of(flow, "reserved", "{\"amount\":3}").withExpectedSeq(0).withEventId(flow);
-    assertThat(producer.advance(event)).isEqualTo(new Committed(flow, 1));
+    assertThat(producer.tryAdvance(event)).isEqualTo(new Committed(flow, 1));
   }
 
   @Test
   void refusalsAreTyped() {
-    producer.advance(placed.withEventId(flow));
+    producer.tryAdvance(placed.withEventId(flow));
     var paid = NewEvent.of(flow, "order.paid", "{}");
-    assertThat(producer.advance(paid.withExpectedSeq(0))).isEqualTo(new Stale(1));
-    assertThat(refused(producer.advance(paid.withEventId(flow))).code()).isEqualTo("conflict");
-    assertThat(refused(producer.advance(placed)).code()).isEqualTo("invalid_transition");
-    assertThat(refused(ProducerClient.builder(Stack.PRODUCER).build().advance(paid)).status())
+    assertThat(producer.tryAdvance(paid.withExpectedSeq(0))).isEqualTo(new Stale(1));
+    assertThatThrownBy(() -> producer.advance(paid.withExpectedSeq(0)))
+        .isInstanceOfSatisfying(
+            AdvanceFailedException.class,
+            error -> assertThat(error.result()).isEqualTo(new Stale(1)));
+    assertThatThrownBy(() -> producer.erase(Erasure.of(flow + "-unknown", "test", "test")))
+        .isInstanceOf(EraseFailedException.class);
+    assertThat(refused(producer.tryAdvance(paid.withEventId(flow))).code()).isEqualTo("conflict");
+    assertThat(refused(producer.tryAdvance(placed)).code()).isEqualTo("invalid_transition");
+    assertThat(refused(ProducerClient.builder(Stack.PRODUCER).build().tryAdvance(paid)).status())
         .isEqualTo(401);
     for (var payload : List.of("{\"total\":-1}", "{\"total\":1,\"total\":2}")) {
-      assertThat(refused(producer.advance(NewEvent.of(flow, "order.placed", payload))).violations())
+      assertThat(
+              refused(producer.tryAdvance(NewEvent.of(flow, "order.placed", payload))).violations())
           .extracting(Violation::pointer)
           .containsExactly("/payload/total");
     }
@@ -136,7 +146,7 @@ class HttpIT {
   @Test
   void lostResponseIsRetriedWithTheSameBodyAndStoresOneEvent() {
     script("lose", "503 commit_unknown", "408 request_timeout", "forward");
-    assertThat(client(url).build().advance(NewEvent.of(flow, "log.line", "{}")))
+    assertThat(client(url).build().tryAdvance(NewEvent.of(flow, "log.line", "{}")))
         .isInstanceOfSatisfying(Committed.class, result -> assertThat(result.seq()).isEqualTo(1));
     assertThat(bodies).hasSize(4).containsOnly(bodies.get(0));
     assertThat(Stack.committed(flow)).hasSize(1);
@@ -162,7 +172,7 @@ class HttpIT {
     assertThat(
             client(url)
                 .build()
-                .advance(placed.withEventId(flow), Stage.APPLIED)
+                .tryAdvance(placed.withEventId(flow), Stage.APPLIED)
                 .getClass()
                 .getSimpleName())
         .isEqualTo(expected);
@@ -173,7 +183,7 @@ class HttpIT {
     Stack.request(
         Stack.PRODUCER, "PUT", "/flow-types/" + flow, "{\"type\":\"%s\"}".formatted(flow));
     var event = NewEvent.of(flow, flow + ".unknown_at_the_consumer", "{}").withEventId(flow);
-    assertThat(producer.advance(event, Stage.ACCEPTED))
+    assertThat(producer.tryAdvance(event, Stage.ACCEPTED))
         .isEqualTo(new AdvanceResult.Accepted(flow, 1));
     Stack.eventually(() ->
         Stack.request(
@@ -181,45 +191,45 @@ class HttpIT {
             "POST",
             "/inbox/" + flow + "/void",
             "{\"actor\":\"test\",\"reason\":\"test\"}"));
-    assertThat(producer.advance(event, Stage.APPLIED)).isEqualTo(new Discarded(flow, 1));
+    assertThat(producer.tryAdvance(event, Stage.APPLIED)).isEqualTo(new Discarded(flow, 1));
   }
 
   @Test
   void erasureIsPreviewedRetriedAndFollowedToItsEnd() {
-    producer.advance(placed);
+    producer.tryAdvance(placed);
     var erasure = Erasure.of(flow, "test", "asked");
-    assertThat(producer.erase(erasure.asDryRun()))
+    assertThat(producer.tryErase(erasure.asDryRun()))
         .isEqualTo(new EraseResult.DryRun(1, Stack.committed(flow).get(0).length()));
 
     script("lose", "503 commit_unknown", "forward");
-    assertThat(client(url).build().erase(erasure))
+    assertThat(client(url).build().tryErase(erasure))
         .isInstanceOfAny(EraseResult.Erasing.class, EraseResult.Erased.class);
 
     Stack.eventually(
-        () -> assertThat(producer.erase(erasure)).isEqualTo(new EraseResult.Erased(2)));
+        () -> assertThat(producer.tryErase(erasure)).isEqualTo(new EraseResult.Erased(2)));
     assertThat(Stack.committed(flow)).singleElement().asString().contains("order.@erased");
   }
 
   @Test
   void erasureIsRefusedOnlyIfNoAttemptCanHaveCommittedIt() {
     var erasure = Erasure.of(flow, "test", "asked");
-    assertThat(producer.erase(erasure))
+    assertThat(producer.tryErase(erasure))
         .extracting("status", "code")
         .containsExactly(404, "not_found");
-    assertThat(producer.erase(Erasure.of("..", "test", "asked")))
+    assertThat(producer.tryErase(Erasure.of("..", "test", "asked")))
         .extracting("status")
         .isEqualTo(400);
 
     script("503 commit_unknown", "401 unauthorized");
-    assertThat(client(url).build().erase(erasure)).isInstanceOf(EraseResult.Unknown.class);
+    assertThat(client(url).build().tryErase(erasure)).isInstanceOf(EraseResult.Unknown.class);
   }
 
   @Test
   void timeoutReturnsTheEventToSendAgain() {
     server.createContext("/", exchange -> exchange.sendResponseHeaders(201, 100));
-    var result = client(url).timeout(Duration.ofMillis(200)).build().advance(placed);
+    var result = client(url).timeout(Duration.ofMillis(200)).build().tryAdvance(placed);
     var event = ((Unknown) result).event();
-    assertThat(producer.advance(event))
+    assertThat(producer.tryAdvance(event))
         .isEqualTo(new Committed(String.valueOf(event.eventId()), 1));
   }
 
@@ -228,7 +238,7 @@ class HttpIT {
     script("503 restored");
     var client = client(url).build();
     Thread.currentThread().interrupt();
-    assertThat(client.advance(placed)).isInstanceOf(Unknown.class);
+    assertThat(client.tryAdvance(placed)).isInstanceOf(Unknown.class);
     assertThat(Thread.interrupted()).isTrue();
   }
 
@@ -262,7 +272,7 @@ class HttpIT {
             .formatted(flow, url, SECRET));
     var payload =
         "{\"event\":{\"payload\":{}},\"n\":[12.50,0.1234567890123456789012345],\"é\":\"😀}\"}";
-    producer.advance(
+    producer.tryAdvance(
         NewEvent.of(flow, "log." + flow, payload).withEventId(flow).withTraceparent(Stack.TRACE));
     var headers = received.get(90, TimeUnit.SECONDS).getKey();
     var body = received.get().getValue();

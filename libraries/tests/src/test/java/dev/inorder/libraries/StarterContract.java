@@ -264,7 +264,7 @@ abstract class StarterContract {
               .isInstanceOf(EventRefusedException.class);
           refusals.incrementAndGet();
         };
-    Runnable inListener = () -> context.publishEvent(new BeforeCommit(refused));
+    Runnable inCallback = () -> beforeCommit(refused);
     Runnable inCompletion =
         () ->
             TransactionSynchronizationManager.registerSynchronization(
@@ -274,7 +274,7 @@ abstract class StarterContract {
                     refused.run();
                   }
                 });
-    for (var then : List.of(inListener, inCompletion)) {
+    for (var then : List.of(inCallback, inCompletion)) {
       assertThatThrownBy(() -> shop().place(flow, "log.a", "{}", then))
           .isInstanceOf(UnexpectedRollbackException.class);
     }
@@ -289,12 +289,51 @@ abstract class StarterContract {
     transaction.executeWithoutResult(status -> {
       context.publishEvent(new Now(() -> outbox.append(flow, "log.a", "{}")));
       outbox.append(flow, "log.b", "{}");
-      context.publishEvent(
-          new BeforeCommit(
-              () -> context.publishEvent(new Now(() -> outbox.append(flow, "log.c", "{}")))));
+      beforeCommit(() -> context.publishEvent(new Now(() -> outbox.append(flow, "log.c", "{}"))));
     });
     assertThat(String.join("", Stack.committed(flow)))
         .containsSubsequence("log.a", "log.b", "log.c");
+  }
+
+  @Test
+  void beforeCommitListenerCannotAppendNorBeDroppedUnnoticed() throws SQLException {
+    var flow = Stack.newName();
+    Runnable publish =
+        () -> context.publishEvent(new BeforeCommit(() -> outbox.append(flow, "log.b", "{}")));
+
+    assertThatThrownBy(() -> shop().place(flow, "log.a", "{}", publish))
+        .hasMessageContaining("beforeCommit appends from a BEFORE_COMMIT listener");
+    assertThatThrownBy(() -> shop().place(flow, "log.a", "{}", () -> beforeCommit(publish)))
+        .hasMessageContaining("Spring would never call the BEFORE_COMMIT listener");
+    assertThat(items(flow)).isEmpty();
+    assertThat(Stack.committed(flow)).isEmpty();
+
+    var calls = new AtomicInteger();
+    shop()
+        .place(
+            flow,
+            "log.a",
+            "{}",
+            () -> context.publishEvent(new BeforeCommit(calls::incrementAndGet)));
+    assertThat(calls).hasValue(1);
+  }
+
+  @Test
+  void idThatWasMadeFromAMissingValueIsRefused() {
+    var flow = Stack.newName() + ":" + null;
+    assertThatThrownBy(() -> shop().place(flow, "log.a", "{}", () -> {}))
+        .isInstanceOf(EventRefusedException.class)
+        .hasMessageContaining("a part of it is missing");
+  }
+
+  private static void beforeCommit(Runnable action) {
+    TransactionSynchronizationManager.registerSynchronization(
+        new TransactionSynchronization() {
+          @Override
+          public void beforeCommit(boolean readOnly) {
+            action.run();
+          }
+        });
   }
 
   @Test

@@ -46,6 +46,7 @@ abstract class WorkerFixture implements Worker.Listener {
 
   Worker.Builder worker(Handler handler) {
     return Worker.builder(Stack.POOL, name, handler)
+        .batchSize(100)
         .listener(this)
         .pollInterval(Duration.ofMillis(20));
   }
@@ -69,6 +70,12 @@ abstract class WorkerFixture implements Worker.Listener {
 
   List<String> effects() throws SQLException {
     return Stack.query("SELECT event FROM %s ORDER BY position".formatted(name));
+  }
+
+  void awaitError(String... parts) {
+    Stack.eventually(() ->
+        assertThat(Stack.request(Stack.CONSUMER, "GET", "/subscriptions/" + name, "").toString())
+            .contains(parts));
   }
 
   void awaitEffects(String... events) {

@@ -27,7 +27,7 @@ class DeclarationTest {
         .close();
     connections.setUrl(url);
     var schema = execute("SELECT current_schema()");
-    var transactions = new Worker.JdbcTransactions(connections);
+    var transactions = new JdbcTransactions(connections);
     var log = new WorkerLog("s", new Worker.Listener() {}, WorkerLog.DEFAULT);
     var builder = Worker.builder(connections, "s", (connection, event) -> {}).schema(schema);
     builder.subscribe(List.of("a.plain"), Worker.From.NOW).declare();

@@ -232,6 +232,13 @@ public final class QueueStore {
     return database.read(view -> backlogs(view, subscription).of(flow));
   }
 
+  /** The events whose handlers are running in workers, of one flow or of all. */
+  public List<RunningEvent> running(Subscription subscription, Optional<FlowId> flow) {
+    return subscription.definition().destination().isPresent()
+        ? List.of()
+        : database.read(view -> RunningEvent.list(view, subscription.id(), flow));
+  }
+
   public FailureStore failures(Subscription subscription) {
     return new FailureStore(
         database, subscription, start(subscription), clock, tx -> lock(tx, subscription));

@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 
 /** The application's handlers and mapper, for the test kit to call without a worker. */
 public interface Handlers {
@@ -20,6 +21,9 @@ public interface Handlers {
 
   /** Runs work in the current transaction of the primary manager, or else in a new one. */
   void run(Transactions.Work work) throws Exception;
+
+  /** Calls an event's transaction inside the application's hook, if it has one. */
+  void around(ReceivedEvent event, Callable<?> transaction) throws Exception;
 
   /** Flushes and clears the current transaction's JPA context, if it has one. */
   void flush();

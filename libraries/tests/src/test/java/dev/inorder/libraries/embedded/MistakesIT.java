@@ -26,15 +26,12 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.context.event.EventListener;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.event.TransactionPhase;
-import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionTemplate;
 
 @EnabledIf("dev.inorder.fixtures.PostgresServer#isInstalled")
@@ -64,18 +61,6 @@ class MistakesIT extends Applications {
         subscription = "sales",
         kinds = {"sale.mdae", "sales.made", "future.made", "sale.*"})
     void handle() {}
-  }
-
-  record Listeners(InorderOutbox outbox) {
-    @TransactionalEventListener(phase = TransactionPhase.BEFORE_COMMIT)
-    void on(String flow) {
-      outbox.append(flow, "parcel.sent", "{}");
-    }
-
-    @EventListener
-    void on(Integer flow) {
-      outbox.append("n" + flow, "parcel.sent", "{}");
-    }
   }
 
   @Test
@@ -169,20 +154,6 @@ class MistakesIT extends Applications {
               .containsExactlyInAnyOrderElementsOf(expected));
       closeContexts();
     }
-  }
-
-  @Test
-  void transactionalListenerThatAppendsIsReportedOnce(CapturedOutput output) {
-    var context = start(new SpringApplicationBuilder(Parcels.class, Listeners.class), database);
-    var transaction = context.getBean(TransactionTemplate.class);
-    var warning = "Listeners.on appends from a @TransactionalEventListener";
-
-    transaction.executeWithoutResult(status -> context.publishEvent(1));
-    assertThat(output.getAll()).doesNotContain(warning);
-    transaction.executeWithoutResult(status -> List.of("A", "B").forEach(context::publishEvent));
-
-    assertThat(output.getAll()).containsOnlyOnce(warning);
-    eventually(() -> assertThat(database.handled()).hasSize(3));
   }
 
   /** The messages about an unknown key list the known ones. */

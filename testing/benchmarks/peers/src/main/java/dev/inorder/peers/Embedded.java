@@ -78,7 +78,7 @@ final class Embedded {
       database = new JdbcTemplate(connections);
     }
 
-    @InorderHandler(subscription = "peers", kinds = "step.*")
+    @InorderHandler(subscription = "peers", kinds = "step.*", batchSize = 100)
     void handle(Step step) {
       Consumer.apply(database, step);
     }

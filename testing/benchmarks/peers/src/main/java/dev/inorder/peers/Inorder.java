@@ -84,6 +84,7 @@ final class Inorder implements Peer {
                     new JdbcTemplate(new SingleConnectionDataSource(connection, false)),
                     Step.parse(event.payload())))
         .concurrency(threads)
+        .batchSize(100)
         .start();
   }
 

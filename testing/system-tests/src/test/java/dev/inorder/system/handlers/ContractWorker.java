@@ -10,12 +10,17 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * The Java library's worker, with a handler that behaves as the event's kind says. The programs in
  * {@code src/test/workers} do the same in Python and TypeScript.
  */
 public final class ContractWorker {
+  private static final ScopedValue<String> TENANT = ScopedValue.newInstance();
+
+  private final AtomicBoolean hasConflicted = new AtomicBoolean();
   private final HandledTable table = new HandledTable();
   private final Outbox outbox = new Outbox();
   private final String subscription;
@@ -24,17 +29,29 @@ public final class ContractWorker {
     this.subscription = subscription;
   }
 
-  /** The arguments are a JDBC URL, a subscription, a seed, and "external", "woken" or nothing. */
+  /**
+   * The arguments are a JDBC URL, a subscription, a seed, and a mode: "external", "woken",
+   * "defaults", "tenants", "limited" or nothing.
+   */
   public static void main(String[] arguments) {
     var pool = new HikariDataSource();
     pool.setJdbcUrl(arguments[0]);
     pool.setMinimumIdle(0);
-    var builder =
-        Worker.builder(pool, arguments[1], new ContractWorker(arguments[1])::handle)
-            .concurrency(2)
-            .pollInterval(
-                arguments[3].equals("woken") ? Duration.ofHours(1) : Duration.ofMillis(100));
-    var worker = (arguments[3].equals("external") ? builder.external() : builder).start();
+    var builder = Worker.builder(pool, arguments[1], new ContractWorker(arguments[1])::handle);
+    switch (arguments[3]) {
+      case "defaults", "tenants", "limited" ->
+          builder.concurrency(4).pollInterval(Duration.ofMillis(5));
+      default -> builder.concurrency(2).batchSize(100);
+    }
+    switch (arguments[3]) {
+      case "external" -> builder.external();
+      case "woken" -> builder.pollInterval(Duration.ofHours(1));
+      case "limited" -> builder.timeLimit(Duration.ofSeconds(3));
+      case "tenants" ->
+          builder.around((event, own) -> ScopedValue.where(TENANT, event.flowId()).call(own::call));
+      default -> {}
+    }
+    var worker = builder.start();
     Notifications.start(pool, List.of(worker));
     Runtime.getRuntime().addShutdownHook(new Thread(worker::close));
   }
@@ -48,6 +65,10 @@ public final class ContractWorker {
               .withTraceparent(event.traceparent()));
       return;
     }
+    if (List.of("job.flaky", "job.scoped", "job.conflicting").contains(event.kind())) {
+      writeTenant(connection, event);
+      return;
+    }
     table.insert(connection, subscription, event);
     switch (event.kind()) {
       case "job.poisoned" -> throw new IllegalStateException("a test");
@@ -56,7 +77,34 @@ public final class ContractWorker {
       case "job.swallowing" -> swallowAnError(connection);
       case "job.refused" -> catchARefusal(connection);
       case "job.called" -> call(event);
+      case "job.hanging" -> {
+        while (event.attempt() == 1) {
+          Thread.interrupted();
+          LockSupport.park();
+        }
+      }
+      case "job.sleeping" ->
+          Jdbc.run(connection, "SELECT pg_sleep(?)", event.attempt() == 1 ? 3600 : 0);
       default -> {}
+    }
+  }
+
+  private void writeTenant(Connection connection, ReceivedEvent event) throws SQLException {
+    System.out.println(Handler.CALL + event.flowId() + " " + event.seq() + " " + event.attempt());
+    Jdbc.run(
+        connection,
+        "INSERT INTO app.handled (subscription, source, flow_id, seq, body) VALUES (?, ?, ?, ?, ?)",
+        subscription,
+        String.valueOf(event.source()),
+        event.flowId(),
+        event.seq(),
+        TENANT.orElse("none"));
+    if (event.kind().equals("job.conflicting") && !hasConflicted.getAndSet(true)) {
+      Jdbc.run(connection, "DO 'BEGIN RAISE serialization_failure; END'");
+    }
+    if (event.kind().equals("job.flaky") && event.attempt() == 1) {
+      Jdbc.run(connection, "SELECT pg_sleep(0.05)");
+      throw new IllegalStateException("a test");
     }
   }
 

@@ -32,6 +32,7 @@ public final class LibraryWorker {
               })
           .payloadSchemas("*", ANY_SCHEMA)
           .concurrency(2)
+          .batchSize(100)
           .start();
     }
   }

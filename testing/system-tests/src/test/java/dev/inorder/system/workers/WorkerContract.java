@@ -1,6 +1,7 @@
 package dev.inorder.system.workers;
 
 import static dev.inorder.system.StackTest.await;
+import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.client.ReceivedEvent;
@@ -14,8 +15,10 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -242,6 +245,75 @@ abstract class WorkerContract {
                 .containsExactly(key(1, name, "reply") + " " + TRACE_ID));
   }
 
+  /** Four loops poll without a pause, so one would take a failed event before its backoff began. */
+  @ParameterizedTest
+  @MethodSource("adapters")
+  void eachEventHasItsOwnTransactionAndOneCallPerAttempt(Adapter adapter) throws SQLException {
+    assertThatEventsAreIndependent(start(adapter, "defaults"), "none");
+  }
+
+  @ParameterizedTest
+  @MethodSource("adapters")
+  void hookChoosesTheTenantOfEachTransaction(Adapter adapter) throws SQLException {
+    assertThatEventsAreIndependent(start(adapter, "tenants"), null);
+  }
+
+  private void assertThatEventsAreIndependent(Handler worker, @Nullable String tenant)
+      throws SQLException {
+    List<String> calls = new ArrayList<>(List.of("conflict 1 1", "conflict 1 1"));
+    List<String> rows = new ArrayList<>();
+    append("conflict", "conflicting", 1);
+    rows.add("conflict 1 " + requireNonNullElse(tenant, name + "conflict"));
+    for (var flow : List.of("A", "B", "C", "D", "E", "F")) {
+      append(flow, "flaky", 1);
+      append(flow, "scoped", 2);
+      calls.addAll(List.of(flow + " 1 1", flow + " 1 2", flow + " 2 1", flow + " 3 1"));
+      seqs(3)
+          .forEach(
+              seq -> rows.add(flow + " " + seq + " " + requireNonNullElse(tenant, name + flow)));
+    }
+    var handled =
+        "SELECT concat_ws(' ', substr(flow_id, length(subscription) + 1), seq, body) FROM app.handled WHERE subscription = ?";
+
+    await()
+        .failFast(worker::requireAlive)
+        .untilAsserted(
+            () -> assertThat(sql(handled, name)).containsExactlyInAnyOrderElementsOf(rows));
+    await().until(() -> worker.calls().size() >= calls.size());
+    assertThat(worker.calls())
+        .map(call -> call.substring(name.length()))
+        .containsExactlyInAnyOrderElementsOf(calls);
+    assertThat(sql("SELECT DISTINCT xmin::text FROM app.handled WHERE subscription = ?", name))
+        .hasSameSizeAs(rows);
+  }
+
+  /** Each of the four loops gets a handler that never returns, in a statement or outside one. */
+  @ParameterizedTest
+  @MethodSource("adapters")
+  void handlersThatExceedTheirTimeLimitFailWhileOtherFlowsGoOn(Adapter adapter)
+      throws SQLException {
+    var flows = List.of("A", "B", "C", "D");
+    for (var flow : flows) {
+      append(flow, flow.compareTo("C") < 0 ? "hanging" : "sleeping", 1);
+    }
+    awaitLag(flows.size());
+    var worker = start(adapter, "limited");
+    await().until(() -> consumer.get("/subscriptions/" + name).body().has("running"));
+    append("other", "noted", 3);
+
+    await()
+        .untilAsserted(() ->
+            assertThat(
+                    consumer.get("/subscriptions/" + name).body().at("/last_error/error").asText())
+                .contains("did not finish within"));
+    await().untilAsserted(() -> assertThat(handled("app", "other")).isEqualTo(seqs(3)));
+    awaitLag(0);
+    for (var flow : flows) {
+      assertThat(handled("app", flow)).as(flow).isEqualTo(seqs(1));
+    }
+    worker.requireAlive();
+  }
+
   /**
    * The restore takes back the rows and the progress of seqs 4 to 6, which the source still has.
    */
@@ -261,6 +333,20 @@ abstract class WorkerContract {
       own.restore();
       appendAtOtherUpTo(9, own, names);
     }
+  }
+
+  void assertThatCommandsShowTheRunningHandler(Path folder) throws SQLException {
+    startAndHoldAtSeq5(adapters().getFirst());
+    var script =
+        """
+        "$CHECKOUT/inorder" subscriptions show %1$s --consumer %2$s
+        "$CHECKOUT/inorder" explain %1$sA --consumer %2$s --producer %3$s
+        """
+            .formatted(name, consumer.url(), node.app.producer().url());
+
+    assertThat(Packages.run(folder, script, Map.of()))
+        .containsPattern("(?i)running flow.*\\n%sA +\\d +1 +app".formatted(name))
+        .containsPattern("A worker is handling seq \\d now, on attempt 1");
   }
 
   /** It takes a minute, which is the time to the worker's first renewal. */

@@ -1,6 +1,9 @@
 -- Takes events of this schema's source, with the same few statements for a batch of any size (decision 0051). The lock on a
 -- flow's first row keeps other workers away from the whole flow. Each search starts at a lower bound, so that it does not
 -- read the rows that an old snapshot keeps.
+-- A library's worker passes two more arguments as local settings (decision 0072). inorder.retakes = off leaves a rolled-back event
+-- to the worker that is about to call fail for it. inorder.event = look returns an event without taking or locking it, and
+-- inorder.event = SEQ SOURCE FLOW takes only that one.
 CREATE OR REPLACE FUNCTION subscription_take(own bigint, wanted integer)
 RETURNS TABLE (source text, flow_id text, seq bigint, event_id text, kind text, schema integer, payload json)
 LANGUAGE plpgsql SET search_path FROM CURRENT SET plan_cache_mode = force_generic_plan SET jit = off
@@ -12,6 +15,9 @@ DECLARE
   now_ms bigint;
   -- The position of a failed event whose turn it is.
   retried bigint;
+  request constant pg_catalog.text := current_setting('inorder.event', true);
+  -- The position of the requested event.
+  requested bigint;
   -- The current row.
   is_first boolean;
   is_plain boolean;
@@ -42,7 +48,44 @@ BEGIN
     ORDER BY position LIMIT 1
   ), (SELECT retry_at FROM subscription_event WHERE subscription = own AND retry_at IS NOT NULL ORDER BY retry_at LIMIT 1)
   INTO first_ready, first_retry;
-  IF first_retry IS NOT NULL THEN
+  IF request <> '' THEN
+    now_ms := subscription_now();
+    source := (SELECT coalesce(name, source) FROM source AS origin WHERE one = 1);
+    IF request = 'look' THEN
+      -- The choice among a few keeps workers from all asking for the same event.
+      SELECT flow_id, seq INTO flow_id, seq FROM (
+        (SELECT flow_id, seq FROM subscription_head WHERE subscription = own AND ready = 1 AND position >= first_ready AND NOT is_taken
+          ORDER BY position LIMIT 4)
+        UNION ALL
+        (SELECT flow_id, seq FROM subscription_head WHERE subscription = own AND retry_at <= now_ms AND NOT is_taken ORDER BY retry_at LIMIT 1)
+      ) AS few ORDER BY gen_random_uuid() LIMIT 1;
+    ELSIF split_part(request, ' ', 2) = coalesce(source, '') THEN
+      seq := split_part(request, ' ', 1);
+      flow_id := substr(request, length(concat(seq, ' ', source, ' ')) + 1);
+    END IF;
+    SELECT position, attempts + 1, coalesce(is_history, 0)::text || replayed_at::text, retry_at INTO requested, attempt, replay, first_retry
+    FROM subscription_event WHERE subscription = own AND flow_id = subscription_take.flow_id COLLATE "C" AND seq = subscription_take.seq;
+    IF request = 'look' AND requested IS NOT NULL THEN
+      SELECT * INTO event_id, kind, schema, payload FROM subscription_read(flow_id, seq, requested);
+      -- The take below reports a damaged event.
+      IF payload IS NOT NULL THEN
+        SELECT committed_at, traceparent INTO commit_time, trace FROM inbox_log
+        WHERE flow_id = subscription_take.flow_id COLLATE "C" AND seq = subscription_take.seq;
+        setting := set_config('inorder.context', ARRAY[commit_time, trace, attempt]::text, true)
+          || set_config('inorder.replays', coalesce(chr(10) || seq || ' ' || flow_id || chr(9) || replay, ''), true);
+        RETURN NEXT;
+        RETURN;
+      END IF;
+    END IF;
+    IF first_retry <= now_ms THEN
+      UPDATE subscription_event SET ready = 1, retry_at = NULL WHERE ctid = (
+        SELECT address FROM subscription_head AS head WHERE subscription = own AND flow_id = subscription_take.flow_id COLLATE "C"
+        AND seq = subscription_take.seq AND retry_at <= now_ms AND NOT is_taken FOR UPDATE OF head SKIP LOCKED)
+      RETURNING position INTO retried;
+    END IF;
+    first_ready := requested;
+    first_retry := NULL;
+  ELSIF first_retry IS NOT NULL THEN
     -- A failed event is taken alone, so that it cannot roll back others. It goes first in one call of four, which
     -- random() cannot decide, because the caller can set its seed.
     now_ms := subscription_now();
@@ -64,9 +107,13 @@ BEGIN
         (SELECT kind FROM effect WHERE position = queued.position AND event_id = live.event_id), live.*
       FROM (
         SELECT flow_id, seq, address FROM subscription_head AS head
-        WHERE subscription = own AND ready = 1 AND position >= coalesce(retried, first_ready) AND (NOT is_taken OR (
-          SELECT held_until > subscription_now() FROM subscription_bound WHERE subscription = own ORDER BY version DESC LIMIT 1
-        ) IS NOT TRUE)
+        WHERE subscription = own AND ready = 1 AND position BETWEEN coalesce(retried, first_ready) AND coalesce(requested, 9223372036854775807)
+        AND CASE WHEN retried IS NULL AND current_setting('inorder.retakes', true) = 'off'
+          -- The consumer may have counted the rollback just before fail.
+          THEN NOT is_taken AND (SELECT abs(subscription_now() - failed_at) FROM subscription_event WHERE ctid = head.address AND attempts > 0) < 1000 IS NOT TRUE
+          ELSE NOT is_taken OR (
+            SELECT held_until > subscription_now() FROM subscription_bound WHERE subscription = own ORDER BY version DESC LIMIT 1
+          ) IS NOT TRUE END
         ORDER BY position FOR UPDATE OF head SKIP LOCKED
       ) AS head CROSS JOIN LATERAL (
         SELECT ctid, seq, position, attempts, retry_at, replayed_at, is_history FROM subscription_event

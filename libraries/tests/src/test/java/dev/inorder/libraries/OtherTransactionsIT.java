@@ -3,32 +3,22 @@ package dev.inorder.libraries;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NESTED;
-import static org.springframework.transaction.TransactionDefinition.PROPAGATION_NOT_SUPPORTED;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRED;
 import static org.springframework.transaction.TransactionDefinition.PROPAGATION_REQUIRES_NEW;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.inorder.spring.InorderHandler;
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.slf4j.LoggerFactory;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
-import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -39,12 +29,10 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** A handler that may repeat a write is reported once, and no other is. */
+/** A handler cannot begin a second transaction that can write, unless it is external. */
 @EnabledIf(Stack.NEEDED)
 @Tag("proof")
-class HandlerWarningsIT extends WorkerFixture {
-  private final Logger logger = (Logger) LoggerFactory.getLogger(InorderHandler.class);
-  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+class OtherTransactionsIT extends WorkerFixture {
   private final DataSource second = new DelegatingDataSource(Stack.POOL);
   private final JdbcTransactionManager secondManager = new JdbcTransactionManager(second);
 
@@ -62,35 +50,25 @@ class HandlerWarningsIT extends WorkerFixture {
     }
   }
 
-  @BeforeEach
-  void listen() {
-    log.start();
-    logger.addAppender(log);
-  }
-
-  @AfterEach
-  void stopListening() {
-    logger.detachAppender(log);
-  }
-
   @ParameterizedTest
   @EnumSource(names = {"SPRING_JDBC", "SPRING_JPA"})
-  void writeOnAnotherConnectionIsReportedOnce(Adapter adapter) throws SQLException {
+  void secondTransactionIsRefusedEvenIfThatIsCaught(Adapter adapter) throws SQLException {
     var manager = adapter.manager(Stack.POOL);
-    assertWarns(
-        manager, "REQUIRES_NEW", () -> in(manager, PROPAGATION_REQUIRES_NEW, insert(Stack.POOL)));
-    assertWarns(
-        manager, "NOT_SUPPORTED", () -> in(manager, PROPAGATION_NOT_SUPPORTED, insert(Stack.POOL)));
-    assertWarns(
-        manager,
-        "second transaction manager",
-        () -> in(secondManager, PROPAGATION_REQUIRED, insert(second)));
-    assertWarns(manager, "another DataSource", insert(second));
+    Runnable both =
+        () -> {
+          assertThatThrownBy(() -> in(manager, PROPAGATION_REQUIRES_NEW, insert(Stack.POOL)));
+          assertThatThrownBy(() -> in(secondManager, PROPAGATION_REQUIRED, insert(second)));
+        };
+    queue("A");
+    try (var _ = start(manager, new Ordinary(both))) {
+      awaitError("Ordinary.handle begins another transaction", "external = true");
+    }
+    assertThat(effects()).isEmpty();
   }
 
   @ParameterizedTest
   @EnumSource(names = {"SPRING_JDBC", "SPRING_JPA"})
-  void correctCodeIsNotReported(Adapter adapter) throws SQLException {
+  void correctCodeSucceeds(Adapter adapter) throws SQLException {
     var manager = adapter.manager(Stack.POOL);
     var replica = closeLater(new HikariDataSource());
     replica.setJdbcUrl(Stack.APP_URL);
@@ -112,22 +90,10 @@ class HandlerWarningsIT extends WorkerFixture {
           afterCommit(fresh);
         };
     queue("A", "A", "A");
-    assertThat(warnings(manager, new Ordinary(correct))).isEmpty();
+    handleAll(manager, new Ordinary(correct));
     queue("A");
-    assertThat(warnings(manager, new External(fresh))).isEmpty();
+    handleAll(manager, new External(fresh));
     assertThat(effects()).hasSize(3 * 4 + 1);
-  }
-
-  @Test
-  void handlerThatCopesWithoutASecondDatabaseSucceeds() throws SQLException {
-    var closed = new HikariDataSource();
-    closed.close();
-    var lazy = new LazyConnectionDataSourceProxy(closed);
-    lazy.setDefaultAutoCommit(true);
-    lazy.setDefaultTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-    Runnable fallsBack = () -> assertThatThrownBy(insert(lazy)::run).hasMessageContaining("closed");
-    queue("A");
-    assertThat(warnings(new JdbcTransactionManager(Stack.POOL), new Ordinary(fallsBack))).isEmpty();
   }
 
   /** The manual's right and wrong form. */
@@ -150,25 +116,20 @@ class HandlerWarningsIT extends WorkerFixture {
 
   @ParameterizedTest
   @EnumSource(names = {"SPRING_JDBC", "SPRING_JPA"})
-  void writeOfAnAttemptThatFailsIsReportedToo(Adapter adapter) throws SQLException {
+  void refusalNamesTheMethodWithRequiresNew(Adapter adapter) throws SQLException {
     queue("A");
-    List<Integer> warningsBefore = new CopyOnWriteArrayList<>();
     try (var context = Adapter.context(adapter.manager(Stack.POOL), name)) {
       context.register(Annotations.class, Stock.class);
-      Runnable failsOnce =
+      Runnable both =
           () -> {
             context.getBean(Stock.class).right(name);
             context.getBean(Stock.class).wrong(name);
-            warningsBefore.add(log.list.size());
-            assertThat(warningsBefore).hasSizeGreaterThan(1);
           };
-      context.registerBean(Ordinary.class, () -> new Ordinary(failsOnce));
+      context.registerBean(Ordinary.class, () -> new Ordinary(both));
       context.refresh();
-      Stack.awaitLag(name, 0);
+      awaitError("Stock.wrong", "REQUIRES_NEW");
     }
-    assertThat(warningsBefore).containsExactly(0, 1);
-    assertThat(effects()).containsExactly("wrong", "right", "wrong");
-    assertThat(log.list).singleElement().asString().contains("Stock.wrong", "REQUIRES_NEW");
+    assertThat(effects()).isEmpty();
   }
 
   @Test
@@ -185,25 +146,18 @@ class HandlerWarningsIT extends WorkerFixture {
     assertThat(effects()).containsExactly("", "A1", "");
   }
 
-  private void assertWarns(PlatformTransactionManager manager, String cause, Runnable action)
-      throws SQLException {
-    queue("A", "A", "A");
-    assertThat(warnings(manager, new Ordinary(action)))
-        .singleElement()
-        .asString()
-        .contains("Ordinary.handle", name, cause, "own transaction", "external = true");
+  private ConfigurableApplicationContext start(PlatformTransactionManager manager, Object bean) {
+    var context = Adapter.context(manager, name);
+    context.registerBean("second", JdbcTransactionManager.class, () -> secondManager);
+    context.getBeanFactory().registerSingleton("handlers", bean);
+    context.refresh();
+    return context;
   }
 
-  /** Has the bean handle what is waiting. */
-  private List<String> warnings(PlatformTransactionManager manager, Object bean) {
-    log.list.clear();
-    try (var context = Adapter.context(manager, name)) {
-      context.registerBean("second", JdbcTransactionManager.class, () -> secondManager);
-      context.getBeanFactory().registerSingleton("handlers", bean);
-      context.refresh();
+  private void handleAll(PlatformTransactionManager manager, Object bean) {
+    try (var _ = start(manager, bean)) {
       Stack.awaitLag(name, 0);
     }
-    return log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
   }
 
   private Runnable insert(DataSource dataSource) {
