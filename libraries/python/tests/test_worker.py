@@ -11,6 +11,7 @@ from decimal import Decimal
 
 import httpx
 import psycopg
+import psycopg_pool
 import pydantic
 import pytest
 import sqlalchemy
@@ -428,3 +429,24 @@ def test_event_fails_if_its_hook_raises_or_swallows_the_handlers_error(url, appe
     append("a")
     with worker:
         assert fails_with("ZeroDivisionError" if mistake == "raises" else "KeyError")
+
+
+@pytest.mark.parametrize("library", ["sqlalchemy", "psycopg_pool"])
+def test_handler_that_never_returns_gives_up_its_place_in_the_pool(url, append, name, eventually, library):
+    engine = sqlalchemy.create_engine(url.replace(":", "+psycopg:", 1), pool_size=1, max_overflow=0)
+    attempts, released = [], threading.Event()
+    with psycopg_pool.ConnectionPool(url, min_size=1, max_size=1, open=False) as pool:
+        connect = sessionmaker(engine) if library == "sqlalchemy" else pool.connection
+        worker = inorder.Worker(url, name, connect=connect, time_limit=0.2)
+
+        @worker.on(f"job.{name}.a")
+        def handle(event):
+            attempts.append(event.attempt)
+            released.wait()
+
+        append("a")
+        with worker:
+            try:
+                eventually(lambda: len(attempts) >= 2)
+            finally:
+                released.set()

@@ -22,7 +22,8 @@ interface Call {
 type Query = string | { text?: string } | undefined;
 
 const BEGIN = /^(begin|start transaction)/i;
-const WRITE = /^\s*(\/\*.*?\*\/\s*)?(insert|update|delete|merge|truncate|declare inorder_append_\d+|with\b.*\(\s*(insert|update|delete))\s/is;
+const WRITE = new RegExp(String.raw`^(\s|/\*[^*]*\*/|--[^\n]*\n)*(with\b[^']*?[()]\s*)?`
+  + String.raw`(insert\s+into|update|delete\s+from|merge\s+into|truncate|declare inorder_append_\d+)\s`, 'i');
 const OTHER_WRITE = "The handler writes on another connection than the event's, so a retry or a crash would repeat the write. "
   + "Write through the handler's second argument. If it is meant to be outside the transaction, make it idempotent "
   + 'and pass { external: true }';
@@ -30,6 +31,8 @@ const OTHER_WRITE = "The handler writes on another connection than the event's, 
 const context = new AsyncLocalStorage<{ lease?: Lease; call?: Call }>();
 /** A pg.Pool gives a client a new `release` whenever it lends it. */
 const loans = new WeakMap<Client, { lease: Lease; release: unknown }>();
+/** The call that has begun a client's transaction. Prisma sends the queries of several transactions in one's async context. */
+const beginners = new WeakMap<Client, Call | undefined>();
 const wrappedCopies = new WeakSet<object>();
 
 /** An ORM may have loaded a copy of pg of its own. */
@@ -56,15 +59,16 @@ export async function asHandler(isExternal: boolean, handle: () => Promise<void>
 
 function checkedQuery(query: (...parameters: unknown[]) => unknown, client: PoolClient, parameters: Query[]): unknown {
   const { lease, call } = context.getStore() ?? {};
+  const text = lease || beginners.has(client) ? String(typeof parameters[0] === 'object' ? parameters[0]?.text : parameters[0]) : '';
+  if (BEGIN.test(text)) beginners.set(client, call);
   // A pool's query calls that of a client in the async context of whoever has released it.
   if (lease && !('release' in client && parameters.some(value => typeof value === 'function'))) {
-    const text = String(typeof parameters[0] === 'object' ? parameters[0]?.text : parameters[0]);
-    const loan = loans.get(client);
+    const [loan, isIdle] = [loans.get(client), (client.getTransactionStatus?.() ?? 'I') === 'I'];
     if (!call) {
       if (!lease.release && !lease.hasEnded && BEGIN.test(text)) adopt(client, lease);
     } else if (loan?.lease === lease && loan.release === client.release) {
       if (lease.hasEnded || client.getTransactionStatus?.() === 'I') throw new Error(ENDED);
-    } else if (call.refusesOtherWrites && WRITE.test(text)) {
+    } else if (call.refusesOtherWrites && (isIdle || beginners.get(client) === call) && WRITE.test(text)) {
       throw (call.mistake = new Error(OTHER_WRITE));
     }
   }

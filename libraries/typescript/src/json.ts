@@ -66,7 +66,7 @@ function numberOf(text: string, bigint: boolean | undefined): number | bigint | 
     // The producer stores a number without its exponent.
     return fitsJson(Number(text)) && isExact(text) ? Number(text) : new Inexact('Pass the option { bigint: true }');
   }
-  return isExact(text) ? Number(text) : new Inexact("Read its exact text from the event's json");
+  return isExact(text) ? Number(text) : new Inexact("A handler's event has the exact text in json");
 }
 
 function refuseReading(parent: object, key: string, { remedy }: Inexact): void {

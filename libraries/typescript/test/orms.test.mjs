@@ -180,8 +180,13 @@ for (const name of Object.keys(ORMS)) {
     if (!name.includes('postgres.js')) test('a write on another connection is refused, unless the handler is external', async t => {
       const { flow, row, rows, add, start, logged } = setUp(t);
       const stray = async () => orm.insert(orm.root, row('stray'));
+      const others = [
+        stray,
+        async () => orm.transaction(async own => orm.insert(own, row('stray'))),
+        async () => orm.raw(orm.root, `-- A comment\nWITH one AS (SELECT 1) INSERT INTO handled (flow_id) SELECT '${flow}' FROM one`),
+      ];
       await add();
-      const worker = start(orm.orm, () => stray().catch(ignore));
+      const worker = start(orm.orm, () => Promise.allSettled(others.map(write => write())));
       await eventually(() => /writes on another connection.*second argument/.test(logged.join()));
       await worker.close();
       assert.deepEqual(await rows(), []);
@@ -354,4 +359,25 @@ test("transaction refuses an ORM's root object", async t => {
   const orm = await open('drizzle', DATABASE_URL);
   t.after(() => orm.close());
   await assert.rejects(transaction(orm.root, ignore), /straight to append/);
+});
+
+test("a handler and a request that wake together keep their own writes, although Prisma sends both in one's context", async t => {
+  const [{ row, rows, add, start, logged }, orm] = [setUp(t), await open('prisma', DATABASE_URL)];
+  const token = Promise.withResolvers();
+  let waiting = 0;
+  const write = async (tx, body) => {
+    waiting++;
+    await token.promise;
+    await orm.insert(tx, row(body));
+  };
+  await add();
+  const worker = start(orm.orm, (event, tx) => write(tx, 'handler'));
+  await eventually(() => waiting === 1);
+  const request = orm.transaction(tx => write(tx, 'request'));
+  await eventually(() => waiting === 2);
+
+  token.resolve();
+
+  await request.finally(() => worker.close().then(orm.close));
+  assert.deepEqual([await rows(), logged], [['handler', 'request'], []]);
 });

@@ -243,7 +243,7 @@ test('a number that JavaScript would round is exact on request, and otherwise th
   const seen = [];
   worker.on(`job.${name}.exact`, async event => seen.push(event.payload), { bigint: true });
   worker.on(`job.${name}.amount`, async event => {
-    assert.throws(() => event.payload.totals[0], /more digits.*event's json/);
+    assert.throws(() => event.payload.totals[0], /more digits.*text in json/);
     seen.push([event.payload.count, event.payload.huge, event.json]);
   });
   worker.on(`job.${name}.rounded`, async event => seen.push(event.payload), { parse: ({ id }) => id });

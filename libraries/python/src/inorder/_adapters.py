@@ -213,6 +213,9 @@ class SqlAlchemy(Driver):
         if hasattr(self.db, "flush"):
             self.db.expunge_all()
 
+    async def way_out_of_pool(self, lender: Any) -> Callable[[], object] | None:
+        return None if self.is_async else cast(Callable[[], object], (await self._pooled()).detach)
+
     async def _pooled(self) -> Any:
         connection = await self._connection()
         return await connection.get_raw_connection() if self.is_async else connection.connection
@@ -240,6 +243,9 @@ class Django(Driver):
     async def query_in_savepoint(self, sql: str, values: Values) -> list[Any]:
         with self.db.wrap_database_errors:
             return await (await self.native()).query_in_savepoint(sql, values)
+
+    async def way_out_of_pool(self, lender: Any) -> Callable[[], object] | None:
+        return await (await self.native()).way_out_of_pool(getattr(self.db, "pool", None))
 
     async def lacks_transaction(self) -> bool:
         # With ATOMIC_REQUESTS, a test may call a function that relies on the request's transaction.

@@ -8,7 +8,7 @@ import time
 import traceback
 from abc import ABC, abstractmethod
 from collections.abc import AsyncIterator, Callable, Coroutine
-from contextlib import AbstractContextManager, asynccontextmanager, suppress
+from contextlib import AbstractAsyncContextManager, AbstractContextManager, asynccontextmanager, suppress
 from dataclasses import dataclass, field
 from functools import partial
 from typing import Any, Literal, TypedDict, TypeVar, Unpack
@@ -203,7 +203,7 @@ class BaseWorker(Handlers, ABC):
 
     def _report(self, error: BaseException) -> None:
         if str(error) != str(self.outage):
-            log.error("%s: cannot take events, and will retry: %s", self.subscription, str(error) or repr(error))
+            log.error("%s: cannot take events, and will retry: %s", self.subscription, f"{type(error).__name__}: {error}")
         # An outage may be a restore, which undoes kinds. A missing subscription alone was deleted on purpose.
         self._must_subscribe |= not (self._subscribed_at and sqlstate(error) == _NO_SUBSCRIPTION)
         self.outage = error
@@ -291,7 +291,7 @@ class BaseWorker(Handlers, ABC):
             await self._transact(take, values | {"event": ""}, events)
             return bool(events)
         with suppress(Rollback):
-            async with self._transaction() as (_, driver, lease):
+            async with self._transaction() as (_, driver, lease), self._guarded(driver):
                 events += await self._take(driver, lease, take, values | {"event": "look"})
                 raise Rollback
         if not events:
@@ -327,7 +327,7 @@ class BaseWorker(Handlers, ABC):
         """Returns whether a handler has appended."""
         has_appended, time_limit = False, self._settings["time_limit"]
         async with self._transaction() as (db, driver, lease):
-            async with guarded(driver, takes=True, resets=self._connect is self._own):
+            async with self._guarded(driver):
                 taken = await self._take(driver, lease, take, values)
                 if taken and values["event"] not in ("", _request_for(taken[0])):
                     raise RuntimeError("The setting around needs a node of release 0.6 or later")
@@ -341,6 +341,9 @@ class BaseWorker(Handlers, ABC):
                         raise _Revoked
             lease.renew(max(time_limit, RESPONSE_TIMEOUT) if taken else RESPONSE_TIMEOUT)
         return has_appended
+
+    def _guarded(self, driver: Driver) -> AbstractAsyncContextManager[None]:
+        return guarded(driver, takes=True, resets=self._connect is self._own)
 
     async def _take(self, driver: Driver, lease: Lease, take: str, values: dict[str, object]) -> list[Event[Any]]:
         return list(map(EVENT.validate_json, await query(driver, _AS_JSON.format(take), mark=lease.mark, **values)))
@@ -363,6 +366,7 @@ class BaseWorker(Handlers, ABC):
                         lease.native = await driver.native()
                     async with driver.transaction():
                         lease.native = await driver.native()
+                        lease.leave_pool = await driver.way_out_of_pool(getattr(self._connect, "__self__", None))
                         if lease.is_revoked:
                             raise _Revoked
                         lease.renew(RESPONSE_TIMEOUT)

@@ -4,6 +4,7 @@ import socket
 from abc import ABC, abstractmethod
 from collections.abc import Callable
 from contextlib import AbstractAsyncContextManager, nullcontext, suppress
+from functools import partial
 from typing import Any
 
 from ._awaiting import done
@@ -53,6 +54,10 @@ class Driver(ABC):
 
     def forget(self) -> None:
         """Makes an ORM read its objects anew."""
+
+    async def way_out_of_pool(self, lender: Any) -> Callable[[], object] | None:
+        """Returns a function that frees the place of a connection that was cut, for another thread to call."""
+        return partial(lender.putconn, self.db) if hasattr(lender, "putconn") and not self.is_async else None
 
     def reading(self) -> AbstractAsyncContextManager[Any]:
         """Surrounds a read, which must not change what the caller's next transaction block means."""

@@ -7,7 +7,7 @@ import secrets
 import threading
 import time
 from collections.abc import Callable, Iterator
-from contextlib import AbstractContextManager, contextmanager
+from contextlib import AbstractContextManager, contextmanager, suppress
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -17,6 +17,7 @@ from ._events import Event
 from ._sql import query
 
 RESPONSE_TIMEOUT = 15
+_RETURN_TIMEOUT = 2  # A job that was waiting for its connection has given it back by then.
 
 # Part of a statement's FROM clause. The lock shows which session has the transaction, also behind a pooler.
 MARK = "pg_advisory_xact_lock_shared(1768845170, CAST(:mark AS integer)) AS mark"
@@ -33,6 +34,7 @@ class Lease:
     native: Native | None = None
     event: Event[Any] | None = None  # the one whose handler is running
     mark: int = field(default_factory=lambda: secrets.randbits(31))
+    leave_pool: Callable[[], object] | None = None
     is_revoked: bool = False
 
     def renew(self, seconds: float, event: Event[Any] | None = None) -> None:
@@ -72,8 +74,13 @@ class Watchdog:
         """Call it every second. It raises if the server cannot be reached."""
         with self._lock:
             expired = [each for each in self._leases.copy() if not each.is_revoked and time.monotonic() > each.deadline]
+            for lease in self._leases.copy():
+                if lease.is_revoked and lease.leave_pool and time.monotonic() > lease.deadline:
+                    with suppress(Exception):  # The pool is closed.
+                        lease.leave_pool()
+                    lease.leave_pool = None
             for lease in expired:
-                lease.is_revoked = True
+                lease.is_revoked, lease.deadline = True, time.monotonic() + _RETURN_TIMEOUT
                 lease.on_expiry(lease)
                 if lease.native:
                     lease.native.cut()

@@ -1,7 +1,9 @@
 """The package's functions on Django's connection. `using` names another alias than that of the setting INORDER."""
 
+import threading
 from typing import Any, Unpack
 
+from django.core.signals import request_finished, request_started
 from django.db import connections
 
 from .. import _outbox
@@ -15,6 +17,20 @@ _OTHER_ALIAS = (
     "An atomic block is open on the alias {!r}, but the event would commit with {!r}, even if that block rolls back."
     " Pass using= with the alias that has your rows and Inorder's schemas"
 )
+_thread = threading.local()
+
+
+def _note_request(signal: object, **_: object) -> None:
+    _thread.is_in_request = signal is request_started
+
+
+request_started.connect(_note_request)
+request_finished.connect(_note_request)
+
+
+def _has_own_block(db: Any) -> bool:
+    """The blocks of ATOMIC_REQUESTS do not count, because they roll back together."""
+    return atomic_depth(db) > bool(db.settings_dict["ATOMIC_REQUESTS"] and getattr(_thread, "is_in_request", False))
 
 
 def connection(using: str | None) -> Any:
@@ -33,8 +49,7 @@ def append(
     """Appends an event if the enclosing `atomic` commits, and returns its seq."""
     db = connection(using)
     for other in () if using else connections.all(initialized_only=True):
-        # The blocks of ATOMIC_REQUESTS roll back together.
-        if other is not db and atomic_depth(other) > other.settings_dict["ATOMIC_REQUESTS"]:
+        if other is not db and _has_own_block(other):
             finish(forbid_commit(driver_for(db, is_async=False)))
             raise RuntimeError(_OTHER_ALIAS.format(other.alias, db.alias))
     return _outbox.append(db, flow_id, kind, payload, outbox=setting("OUTBOX"), savepoint=savepoint, **options)

@@ -2,6 +2,7 @@
 // ORM names one of libraries/typescript/test/orms.mjs.
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { append, Worker } from 'inorder';
+import { Pool } from 'pg';
 
 const [url, subscriptions, seed, mode] = process.argv.slice(2);
 const tenant = new AsyncLocalStorage();
@@ -17,7 +18,8 @@ const pg = {
 };
 const database = url.replace('jdbc:', '');
 const { ORM } = process.env;
-const { orm, raw, join, close, ...table } = ORM ? await (await import('./orms.mjs')).open(ORM, database) : pg;
+const other = new Pool({ connectionString: database });
+const { orm, root, raw, join, close, ...table } = ORM ? await (await import('./orms.mjs')).open(ORM, database) : pg;
 
 function create(name) {
   async function insert(event, db) {
@@ -55,6 +57,9 @@ function create(name) {
     .on('job.closing', insertAnd(db => raw(db, 'CLOSE ALL').then(() => raw(db, 'COMMIT'))))
     .on('job.swallowing', insertAnd(db => raw(db, 'SELECT 1 / 0').catch(() => undefined)))
     .on('job.refused', insertAnd(db => append(join(db), `reply:${name}`, 'job.noted', {}, { expectedSeq: 9 }).catch(() => undefined)))
+    .on('job.careless', insertAnd(db => append(join(db), `reply:${undefined}`, 'job.noted').catch(() => undefined)))
+    .on('job.echoed', (event, db) => append(join(db), `reply:${event.flowId}`, 'order.placed', event.payload))
+    .on('job.straying', event => (root && !ORM.includes('postgres.js') ? insert(event, root) : pg.insert(other, [name, 'app', event.flowId, 1, ''])))
     .on('job.asked', (event, db) =>
       append(join(db), `reply:${event.flowId}`, 'order.placed', {}, { eventId: event.idempotencyKey('reply') }))
     .on('job.called', (event, db) => {

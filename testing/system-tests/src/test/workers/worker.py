@@ -47,6 +47,14 @@ class Psycopg:
     def commit(self, db):
         return db.commit()
 
+    def write_elsewhere(self, *values):
+        """A bare driver shows no other connection, except in an append."""
+        import psycopg2
+
+        with contextlib.closing(psycopg2.connect(url)) as other, other:
+            other.cursor().execute(INSERT, values)
+            inorder.append(other, "reply", "job.noted")
+
     def run(self, first, *others):
         with contextlib.ExitStack() as running:
             for other in others:
@@ -69,8 +77,12 @@ class SqlAlchemy(Psycopg):
     def worker(self, name, **settings):
         from sqlalchemy import create_engine, orm
 
-        engine = create_engine(url.replace(":", "+psycopg:", 1))
-        return inorder.Worker(url, name, connect=orm.sessionmaker(engine), **settings)
+        self.engine = create_engine(url.replace(":", "+psycopg:", 1))
+        return inorder.Worker(url, name, connect=orm.sessionmaker(self.engine), **settings)
+
+    def write_elsewhere(self, *values):
+        with self.engine.begin() as other:
+            self.insert(other, *values)
 
     def execute(self, db, sql, *values):
         from sqlalchemy import text
@@ -110,8 +122,12 @@ class AsyncSqlAlchemy(AsyncPsycopg):
     def worker(self, name, **settings):
         from sqlalchemy.ext.asyncio import async_sessionmaker, create_async_engine
 
-        engine = create_async_engine(own_url := url.replace(":", "+asyncpg:", 1))
-        return inorder.AsyncWorker(own_url, name, connect=async_sessionmaker(engine), **settings)
+        self.engine = create_async_engine(own_url := url.replace(":", "+asyncpg:", 1))
+        return inorder.AsyncWorker(own_url, name, connect=async_sessionmaker(self.engine), **settings)
+
+    async def write_elsewhere(self, *values):
+        async with self.engine.begin() as other:
+            await self.insert(other, *values)
 
 
 class Django(Psycopg):
@@ -123,7 +139,7 @@ class Django(Psycopg):
         parts = urlsplit(url)
         database = {"NAME": parts.path[1:], "HOST": parts.hostname, "PORT": parts.port}
         database |= {"ENGINE": "django.db.backends.postgresql", "USER": parse_qs(parts.query)["user"][0]}
-        settings.configure(INSTALLED_APPS=["inorder.django"], DATABASES={"default": database})
+        settings.configure(INSTALLED_APPS=["inorder.django"], DATABASES={"default": database, "other": dict(database)})
         django.setup()
 
         class Handled(models.Model):
@@ -141,6 +157,9 @@ class Django(Psycopg):
 
     def insert(self, db, subscription, source, flow_id, seq, body):
         self.rows.create(subscription=subscription, source=source, flow_id=flow_id, seq=seq, body=body)
+
+    def write_elsewhere(self, subscription, source, flow_id, seq, body):
+        self.rows.using("other").create(subscription=subscription, source=source, flow_id=flow_id, seq=seq, body=body)
 
     def append(self, db, *event, **options):
         inorder.django.append(*event, **options)
@@ -271,6 +290,20 @@ def create(name):
                 await done(adapter.execute(db, "SELECT pg_sleep(3600)"))
             with contextlib.suppress(asyncio.CancelledError):
                 await asyncio.Event().wait() if isinstance(adapter, AsyncPsycopg) else threading.Event().wait()
+
+    @on("job.careless")
+    async def catch_missing_id(event, db):
+        await insert(event, db)
+        with contextlib.suppress(inorder.InvalidRequest):
+            await done(adapter.append(db, f"reply:{None}", "job.noted"))
+
+    @on("job.echoed")
+    async def echo(event, db):
+        await done(adapter.append(db, f"reply:{event.flow_id}", "order.placed", event.payload))
+
+    @on("job.straying")
+    async def stray(event, db):
+        await done(adapter.write_elsewhere(name, event.source, event.flow_id, event.seq, ""))
 
     @on("job.asked")
     async def reply(event, db):

@@ -194,6 +194,13 @@ final class Batch {
         inUse.abort(Runnable::run);
       } catch (SQLException e) {
         shared.log().warn("cannot close the connection of a running handler", e);
+        return;
+      }
+      try {
+        // Otherwise it would keep its place in the pool until the handler returns.
+        inUse.close();
+      } catch (SQLException _) {
+        // The pool has tried to roll back, and discards the connection.
       }
     }
   }

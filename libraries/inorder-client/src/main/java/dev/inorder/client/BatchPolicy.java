@@ -10,6 +10,9 @@ final class BatchPolicy {
   private static final long FIRST_SERIAL_PERIOD = Duration.ofSeconds(15).toNanos();
   private static final long LONGEST_SERIAL_PERIOD = Duration.ofMinutes(15).toNanos();
 
+  /** Each retake may overtake another worker's call of {@code fail}, so few are kept. */
+  private static final int RETAKES = 1000;
+
   private final int limit;
   private int suspects;
   private int retakes;
@@ -26,7 +29,7 @@ final class BatchPolicy {
 
   /** These events may have been rolled back without a call of {@code fail}. */
   synchronized void rolledBack(int events) {
-    retakes = Math.max(retakes, events);
+    retakes = Math.min(retakes + events, RETAKES);
   }
 
   /**

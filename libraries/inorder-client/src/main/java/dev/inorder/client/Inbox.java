@@ -44,7 +44,9 @@ final class Inbox {
   /** What a take asks for. An empty choice stands for any events. */
   record Request(String choice, int limit, boolean mayRetake) {
     /** Returns an event without taking it. The caller rolls back. */
-    static final Request LOOK = new Request("look", 1, false);
+    static Request look(boolean mayRetake) {
+      return new Request("look", 1, mayRetake);
+    }
 
     static String choiceOf(ReceivedEvent event) {
       return event.seq() + " " + Objects.toString(event.source(), "") + " " + event.flowId();

@@ -60,7 +60,6 @@ final class WorkerLoop implements Runnable {
   private final AdaptiveBatchSize batchSize;
   private volatile @Nullable Batch current;
   private volatile boolean isRetired;
-  private Optional<ReceivedEvent> conflicted = Optional.empty();
   private int conflicts;
   private long committedAt = System.nanoTime();
 
@@ -104,7 +103,7 @@ final class WorkerLoop implements Runnable {
       }
       current = null;
       if (outcome == Outcome.OUTAGE) {
-        policy.rolledBack(Math.max(1, batch.events().size()));
+        policy.rolledBack(batch.events().size());
         log.outage().ifPresent(shared.declaration()::repeatAfter);
       } else {
         log.available();
@@ -148,28 +147,32 @@ final class WorkerLoop implements Runnable {
     if (System.nanoTime() - committedAt > PAUSE) {
       batchSize.restart();
     }
+    boolean mayRetake = policy.nextMayRetake();
     try {
       shared.declaration().runIfDue(shared.transactions(), log);
       shared.kindCheck().runIfDue(shared.transactions(), log);
       if (shared.around().isPresent()) {
-        var event = conflicted.isPresent() ? conflicted : look();
-        conflicted = Optional.empty();
-        return event.map(next -> runAround(batch, next)).orElse(Outcome.IDLE);
+        return look(mayRetake).map(next -> runAround(batch, next, mayRetake)).orElse(Outcome.IDLE);
       }
-      take(batch, "");
+      take(batch, "", mayRetake);
     } catch (Exception | Error e) {
+      if (mayRetake && batch.events().isEmpty()) {
+        policy.rolledBack(1);
+      }
       return recover(batch, e);
     }
     return committed(batch);
   }
 
-  private Optional<ReceivedEvent> look() throws Exception {
+  private Optional<ReceivedEvent> look(boolean mayRetake) throws Exception {
     var found = new AtomicReference<Optional<ReceivedEvent>>(Optional.empty());
     try {
       shared
           .transactions()
           .run(connection -> {
-            found.set(shared.inbox().take(connection, Inbox.Request.LOOK).stream().findFirst());
+            found.set(
+                shared.inbox().take(connection, Inbox.Request.look(mayRetake)).stream()
+                    .findFirst());
             throw new Looked();
           });
     } catch (Looked _) {
@@ -179,14 +182,14 @@ final class WorkerLoop implements Runnable {
   }
 
   /** The hook sees the transaction's error, but cannot change what follows from it. */
-  private Outcome runAround(Batch batch, ReceivedEvent event) {
+  private Outcome runAround(Batch batch, ReceivedEvent event, boolean mayRetake) {
     var hasRun = new AtomicBoolean();
     var failure = new AtomicReference<@Nullable Throwable>();
     Callable<Boolean> transaction =
         () -> {
           if (!hasRun.getAndSet(true)) {
             try {
-              take(batch, Inbox.Request.choiceOf(event));
+              take(batch, Inbox.Request.choiceOf(event), mayRetake);
             } catch (Exception | Error e) {
               failure.set(e);
               throw e;
@@ -213,14 +216,15 @@ final class WorkerLoop implements Runnable {
     return outcome == Outcome.IDLE ? Outcome.CONFLICT : outcome;
   }
 
-  private void take(Batch batch, String choice) throws Exception {
+  private void take(Batch batch, String choice, boolean mayRetake) throws Exception {
     shared
         .transactions()
         .run(connection -> {
           if (!policy.isSerial(System.nanoTime()) || shared.inbox().tryLock(connection)) {
             batch.takeAndHandle(
-                connection,
-                new Inbox.Request(choice, policy.size(batchSize.size()), policy.nextMayRetake()));
+                connection, new Inbox.Request(choice, policy.size(batchSize.size()), mayRetake));
+          } else if (mayRetake) {
+            policy.rolledBack(1);
           }
         });
   }
@@ -249,7 +253,6 @@ final class WorkerLoop implements Runnable {
     if (SqlErrors.isConflict(error) && (events != 1 || ++conflicts < CONFLICTS)) {
       policy.conflicted(System.nanoTime());
       policy.rolledBack(events);
-      conflicted = batch.events().stream().findFirst();
       log.retrying(events, "one batch at a time", error);
       return Outcome.CONFLICT;
     }

@@ -65,8 +65,8 @@ class DeclarationIT extends WorkerFixture {
   @Test
   void kindThatTheSubscriptionLacksIsAnOutageWhileOthersAreHandled() throws SQLException {
     var kinds = List.of("log." + name, "log.lacking");
-    var worker = start(worker(this::write).expect(kinds));
     queue("A");
+    var worker = start(worker(this::write).expect(kinds));
 
     awaitEffects("A1");
     assertThat(worker.outage().toString()).contains("log.lacking is never called");

@@ -37,6 +37,8 @@ public final class ContractWorker {
     var pool = new HikariDataSource();
     pool.setJdbcUrl(arguments[0]);
     pool.setMinimumIdle(0);
+    // The handlers that never return would use this up, with the connection for wake-ups.
+    pool.setMaximumPoolSize(arguments[3].equals("limited") ? 3 : 10);
     var builder = Worker.builder(pool, arguments[1], new ContractWorker(arguments[1])::handle);
     switch (arguments[3]) {
       case "defaults", "tenants", "limited" ->
@@ -75,7 +77,12 @@ public final class ContractWorker {
       case "job.committing" -> Jdbc.run(connection, "COMMIT");
       case "job.closing" -> Jdbc.run(connection, "CLOSE ALL; COMMIT");
       case "job.swallowing" -> swallowAnError(connection);
-      case "job.refused" -> catchARefusal(connection);
+      case "job.refused" ->
+          catchARefusal(connection, NewEvent.of("reply", "job.noted", "{}").withExpectedSeq(9));
+      case "job.careless" ->
+          catchARefusal(connection, NewEvent.of("reply:" + null, "job.noted", "{}"));
+      case "job.echoed" ->
+          outbox.append(connection, "reply:" + event.flowId(), "order.placed", event.payload());
       case "job.called" -> call(event);
       case "job.hanging" -> {
         while (event.attempt() == 1) {
@@ -116,9 +123,9 @@ public final class ContractWorker {
     }
   }
 
-  private void catchARefusal(Connection connection) {
+  private void catchARefusal(Connection connection, NewEvent event) {
     try {
-      outbox.append(connection, NewEvent.of("reply", "job.noted", "{}").withExpectedSeq(9));
+      outbox.append(connection, event);
     } catch (SQLException e) {
       System.out.println("swallowed " + e.getSQLState());
     }

@@ -18,6 +18,11 @@ class JavaWorkerIT extends WorkerContract {
     return List.of(new Adapter("JDBC", Handler.java(ContractWorker.class), 143));
   }
 
+  @Override
+  boolean seesOtherConnections() {
+    return false;
+  }
+
   @Test
   void commandsShowTheRunningHandler(@TempDir Path folder) throws SQLException {
     assertThatCommandsShowTheRunningHandler(folder);

@@ -14,6 +14,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -285,6 +286,41 @@ abstract class WorkerContract {
         .containsExactlyInAnyOrderElementsOf(calls);
     assertThat(sql("SELECT DISTINCT xmin::text FROM app.handled WHERE subscription = ?", name))
         .hasSameSizeAs(rows);
+  }
+
+  @ParameterizedTest
+  @MethodSource("adapters")
+  void visibleMistakesFailTheirEventAndNoNumberChanges(Adapter adapter) throws SQLException {
+    var payload = "{\"amount\":1.123456789012345678,\"id\":1234567890123456789}";
+    sql("SELECT outbox.append(?, 'job.echoed', ?)", name + "echoed", payload);
+    Map<String, String> errors = new HashMap<>(Map.of("careless", "cannot commit"));
+    if (seesOtherConnections()) {
+      errors.put("straying", "on another connection");
+    }
+    for (var flow : errors.keySet()) {
+      append(flow, flow, 1);
+    }
+    start(adapter, "defaults");
+
+    errors.forEach(
+        (flow, error) -> await().untilAsserted(() -> assertThat(progress(flow)).contains(error)));
+    var echo = "SELECT payload::text FROM outbox.read_events(?)";
+    await()
+        .until(() ->
+            !sql(echo, "reply:" + name + "echoed").isEmpty()
+                || progress("echoed").contains("more digits"));
+    assertThat(sql(echo, "reply:" + name + "echoed")).isSubsetOf(payload);
+    assertThat(sql("SELECT flow_id FROM app.handled WHERE subscription = ?", name))
+        .isSubsetOf(name + "echoed");
+  }
+
+  /** Plain JDBC shows no write on another connection. */
+  boolean seesOtherConnections() {
+    return true;
+  }
+
+  private String progress(String flow) {
+    return consumer.get("/projection/%s%s?source=app".formatted(name, flow)).body().toString();
   }
 
   /** Each of the four loops gets a handler that never returns, in a statement or outside one. */

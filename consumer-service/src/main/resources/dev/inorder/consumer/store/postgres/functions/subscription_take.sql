@@ -52,13 +52,22 @@ BEGIN
     now_ms := subscription_now();
     source := (SELECT coalesce(name, source) FROM source AS origin WHERE one = 1);
     IF request = 'look' THEN
-      -- The choice among a few keeps workers from all asking for the same event.
-      SELECT flow_id, seq INTO flow_id, seq FROM (
-        (SELECT flow_id, seq FROM subscription_head WHERE subscription = own AND ready = 1 AND position >= first_ready AND NOT is_taken
-          ORDER BY position LIMIT 4)
-        UNION ALL
-        (SELECT flow_id, seq FROM subscription_head WHERE subscription = own AND retry_at <= now_ms AND NOT is_taken ORDER BY retry_at LIMIT 1)
-      ) AS few ORDER BY gen_random_uuid() LIMIT 1;
+      IF current_setting('inorder.retakes', true) = 'on' THEN
+        -- Only a lock tells a rolled-back row from one whose handler is running. Such a row has a taker already.
+        SELECT flow_id, seq INTO flow_id, seq FROM subscription_head AS head WHERE is_taken AND address = ANY (ARRAY(
+          SELECT ctid FROM subscription_event WHERE subscription = own AND ready = 1 AND position >= first_ready ORDER BY position LIMIT 1000))
+        LIMIT 1 FOR UPDATE OF head SKIP LOCKED;
+      END IF;
+      IF flow_id IS NULL THEN
+        -- The choice among a few keeps workers from all asking for the same event.
+        SELECT flow_id, seq INTO flow_id, seq FROM (
+          (SELECT flow_id, seq FROM subscription_head AS head WHERE subscription = own AND ready = 1 AND position >= first_ready AND NOT is_taken
+            AND (SELECT abs(now_ms - failed_at) FROM subscription_event WHERE ctid = head.address AND attempts > 0) < 1000 IS NOT TRUE
+            ORDER BY position LIMIT 4)
+          UNION ALL
+          (SELECT flow_id, seq FROM subscription_head WHERE subscription = own AND retry_at <= now_ms AND NOT is_taken ORDER BY retry_at LIMIT 1)
+        ) AS few ORDER BY gen_random_uuid() LIMIT 1;
+      END IF;
     ELSIF split_part(request, ' ', 2) = coalesce(source, '') THEN
       seq := split_part(request, ' ', 1);
       flow_id := substr(request, length(concat(seq, ' ', source, ' ')) + 1);
