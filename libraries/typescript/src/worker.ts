@@ -74,10 +74,6 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
   readonly #abandoning = new AbortController();
   #stopped: Promise<void> | undefined;
   #woken = new AbortController();
-  /** This many events are taken singly, to find the one that failed a batch. */
-  #suspects = 0;
-  /** This many takes may get an event whose worker has rolled back without recording a failure. */
-  #retakes = 0;
   #mustSubscribe = true;
   #subscribedAt = 0;
   /** It names the handlers that no event can reach. */
@@ -136,7 +132,7 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
     if (this.routes.size === 0 || this.isRunning) throw new Error('A worker needs a handler, and can start only once');
     this.isRunning = true;
     // A restore may have undone an earlier call of `subscribe`.
-    [this.#mustSubscribe, this.#subscribedAt, this.#retakes] = [true, 0, this.#options.concurrency];
+    [this.#mustSubscribe, this.#subscribedAt] = [true, 0];
     this.#stopped = this.#serve();
   }
 
@@ -220,7 +216,6 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
         // An outage may be a restore, which undoes kinds. A missing subscription alone was deleted on purpose.
         this.#mustSubscribe ||= !(this.#subscribedAt && codeOf(error) === NO_SUBSCRIPTION);
         [this.outage, backoff] = [outage, Math.min(Math.max(2 * backoff, 100), 5000)];
-        this.#retakes = this.#options.concurrency;
         await pause(backoff, this.#stopping.signal);
       }
     }
@@ -252,34 +247,28 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
     [this.#mustSubscribe, this.#subscribedAt] = [false, performance.now()];
   }
 
-  /** Returns whether there were events. */
-  async #handleBatch(pool: Pool): Promise<boolean> {
-    const size = this.isExternal || this.#options.around || this.#suspects > 0 ? 1 : this.#options.batchSize;
-    const isRecovering = this.#retakes > 0 || this.#suspects > 0;
-    this.#retakes = Math.max(0, this.#retakes - 1);
+  /** Handles the next events, or one that this loop has rolled back. Returns whether there were any. */
+  async #handleBatch(pool: Pool, rolledBack?: Event): Promise<boolean> {
+    const size = this.isExternal ? 1 : this.#options.batchSize;
     const take: Take = (request, mayRetake) => [
       `SELECT * FROM ${this.#inbox}.take_with_context(
         CASE WHEN set_config('inorder.retakes', $1, true) || set_config('inorder.event', $2, true) IS NOT NULL THEN $3::text END,
         $4::text::integer), ${this.#inbox}.replay_of(flow_id, seq)`,
-      [mayRetake || isRecovering ? 'on' : 'off', request, this.subscription, String(size)],
+      [mayRetake ? 'on' : 'off', request, this.subscription, String(request ? 1 : size)],
     ];
     const events: Event[] = [];
     try {
-      return await this.#handleNext(pool, take, events);
+      return await this.#handleNext(pool, rolledBack ? () => take(requestFor(rolledBack), true) : take, events);
     } catch (error) {
       const [event, ...others] = events;
       if (!event && isConflict(error)) return false;
       if (!event) throw error;
-      if (others.length === 0) {
-        await this.#fail(pool, event, error);
-      } else {
-        this.#suspects = events.length;
-        this.#log(`retries a batch of ${events.splice(0).length} events singly after ${describe(error)}`);
-      }
-      return true;
-    } finally {
-      this.#suspects = Math.max(0, this.#suspects - events.length);
+      if (others.length === 0) return this.#fail(pool, event, error).then(() => true);
+      this.#log(`retries a batch of ${events.length} events singly after ${describe(error)}`);
     }
+    // Other workers leave them alone until the consumer has counted their rollback.
+    for (const event of events) if (!this.#stopping.signal.aborted) await this.#handleBatch(pool, event);
+    return true;
   }
 
   /** Leaves what it takes in `events`, so that the caller knows them after a failure too. Returns whether it found any. */
@@ -300,10 +289,10 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
   }
 
   async #transact(pool: Pool, take: Take, request: string, events: Event[]): Promise<void> {
-    for (let retries = 0; ; retries++) {
+    for (let retries = 0, statement = take(request, false); ; retries++) {
       events.length = 0;
       try {
-        const hasAppended = await this.#take(pool, take(request, retries > 0), async (taken, db, clock) => {
+        const hasAppended = await this.#take(pool, statement, async (taken, db, clock) => {
           if (request && taken.some(event => requestFor(event) !== request)) throw new Error('around needs a node of release 0.6 or later');
           events.push(...taken);
           await this.#handleEach(taken, db, clock);
@@ -313,7 +302,8 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
         if (hasAppended && this.#orm) void pool.query('NOTIFY inorder_outbox').catch(() => undefined);
         return;
       } catch (error) {
-        if (retries === CONFLICT_RETRIES || !isConflict(error)) throw error;
+        if (retries === CONFLICT_RETRIES || events.length > 1 || !isConflict(error)) throw error;
+        if (events[0]) statement = take(requestFor(events[0]), true);
         await pause(Math.random() * 10 * retries, this.#stopping.signal);
       }
     }

@@ -1,7 +1,7 @@
 import asyncio
 import inspect
 from collections.abc import Callable, Coroutine, Iterator
-from contextlib import AbstractAsyncContextManager, contextmanager, suppress
+from contextlib import AbstractAsyncContextManager, closing, contextmanager, suppress
 from typing import Any, Self, Unpack
 
 from ._base_worker import BaseWorker, Job, Run, Settings, T
@@ -99,7 +99,16 @@ class AsyncWorker(BaseWorker):
         return asyncio.create_task(job(run), name=f"inorder {self.subscription}")
 
     async def _isolated(self, work: Coroutine[Any, Any, T]) -> T:
-        return await asyncio.create_task(work)
+        async def outcome() -> T | BaseException:
+            try:
+                return await work
+            except BaseException as error:  # noqa: BLE001 - a SystemExit that left the task would end the loop
+                return error
+
+        with closing(work):  # The task may be cancelled before it starts.
+            if isinstance(result := await asyncio.create_task(outcome()), BaseException):
+                raise result
+        return result
 
     def _canceller(self) -> Callable[[], object]:
         return task.cancel if (task := asyncio.current_task()) else super()._canceller()

@@ -97,6 +97,11 @@ def _request_for(event: Event[Any]) -> str:
     return f"{event.seq} {event.source or ''} {event.flow_id}"
 
 
+def _retaking(event: Event[Any]) -> dict[str, object]:
+    """Other workers leave a rolled-back event alone until the consumer has counted that."""
+    return {"retakes": "on", "event": _request_for(event), "size": 1}
+
+
 def _log_notice(message: str) -> None:
     log.warning("%s", message)
 
@@ -126,8 +131,6 @@ class BaseWorker(Handlers, ABC):
         self._own, self._connect = own, connect or own
         self._watchdog = Watchdog(own, self._timer)
         self._run = self._new_run()
-        self._suspects = 0  # This many events are taken singly, to find the one that failed a batch.
-        self._retakes = 0  # This many takes may get an event whose worker has rolled back without recording a failure.
         self._subscribing = threading.Lock()
         self._must_subscribe, self._subscribed_at = True, 0.0
         self._unreached: RuntimeError | None = None  # It names the handlers that no event can reach.
@@ -169,7 +172,7 @@ class BaseWorker(Handlers, ABC):
         if self._run.jobs:
             self._run = self._new_run()
         self._is_running, self._must_subscribe, self._subscribed_at = True, True, 0.0
-        self.outage, self._retakes = None, self._settings["concurrency"]
+        self.outage = None
         listen_to_sqlalchemy()
         for job in [self._listen, self._watch] + [self._work] * self._settings["concurrency"]:
             self._run.jobs.append((job, self._spawn(job, self._run)))
@@ -183,7 +186,7 @@ class BaseWorker(Handlers, ABC):
                 if self._must_subscribe and not await self._subscribe():
                     backoff = 0.05
                     continue
-                is_idle = not await self._isolated(self._handle_batch())
+                is_idle = not await self._handle_batch()
                 # This renews the kinds, and a pooler can hide a restore or a failover.
                 if time.monotonic() > self._subscribed_at + (5 if self._unreached else 60):
                     await self._subscribe()
@@ -198,7 +201,6 @@ class BaseWorker(Handlers, ABC):
                     return
             except Exception as error:  # noqa: BLE001 - every outage is retried
                 self._report(error)
-                self._retakes = self._settings["concurrency"]
                 backoff = min(max(2 * backoff, 0.1), 5)
 
     def _report(self, error: BaseException) -> None:
@@ -262,33 +264,32 @@ class BaseWorker(Handlers, ABC):
             values["start"] = start
         await query(own, _SUBSCRIBE.format(self._inbox, ", :start" if start else ""), mark=mark, **values)
 
-    async def _handle_batch(self) -> bool:
-        """Returns whether there were events."""
-        is_single = self._is_external or self._settings["around"] or self._suspects > 0
-        values = {"name": self.subscription, "size": 1 if is_single else self._settings["batch_size"]}
-        values["retakes"] = "on" if self._retakes > 0 or self._suspects > 0 else "off"
-        self._retakes = max(0, self._retakes - 1)
+    async def _handle_batch(self, rolled_back: Event[Any] | None = None) -> bool:
+        """Handles the next events, or one that this job has rolled back. Returns whether there were any."""
+        size = 1 if self._is_external or self._settings["around"] else self._settings["batch_size"]
+        values = {"name": self.subscription, "size": size, "retakes": "off", "event": ""}
+        values |= _retaking(rolled_back) if rolled_back else {}
         events: list[Event[Any]] = []
         try:
-            has_found = await self._handle_next(_TAKE.format(self._inbox), values, events)
+            return await self._isolated(self._handle_next(_TAKE.format(self._inbox), values, events))
         except BaseException as error:
             if not events and _is_conflict(error):
                 return False
             if not events or isinstance(error, _Revoked) or self._is_interruption(error):
                 raise
-            if len(events) > 1:
-                log.warning("%s: retries a batch of %d events singly after %r", self.subscription, len(events), error)
-                self._suspects = len(events)
+            if len(events) == 1:
+                await self._fail(events[0], error)
                 return True
-            await self._fail(events[0], error)
-            has_found = True
-        self._suspects = max(0, self._suspects - len(events))
-        return has_found
+            log.warning("%s: retries a batch of %d events singly after %r", self.subscription, len(events), error)
+        for event in events:
+            if not self._run.stopping.is_set():
+                await self._handle_batch(event)
+        return True
 
     async def _handle_next(self, take: str, values: dict[str, object], events: list[Event[Any]]) -> bool:
         """Handles what `take` returns, and leaves that in `events` even if it raises. Returns whether it found any."""
         if not (around := self._settings["around"]):
-            await self._transact(take, values | {"event": ""}, events)
+            await self._transact(take, values, events)
             return bool(events)
         with suppress(Rollback):
             async with self._transaction() as (_, driver, lease), self._guarded(driver):
@@ -314,9 +315,9 @@ class BaseWorker(Handlers, ABC):
                 has_appended = await self._take_and_handle(take, values, events)
                 break
             except Exception as error:
-                if retries == _CONFLICT_RETRIES or not _is_conflict(error):
+                if retries == _CONFLICT_RETRIES or len(events) > 1 or not _is_conflict(error):
                     raise
-            values = values | {"retakes": "on"}
+            values = values | (_retaking(events[0]) if events else {})
             await self._wait(self._run.stopping, random.uniform(0, 0.01 * retries))
         if has_appended and self._is_running:
             with suppress(Exception):  # The producer polls too.
@@ -329,7 +330,7 @@ class BaseWorker(Handlers, ABC):
         async with self._transaction() as (db, driver, lease):
             async with self._guarded(driver):
                 taken = await self._take(driver, lease, take, values)
-                if taken and values["event"] not in ("", _request_for(taken[0])):
+                if taken and self._settings["around"] and values["event"] != _request_for(taken[0]):
                     raise RuntimeError("The setting around needs a node of release 0.6 or later")
                 events += taken
                 for event in taken:
@@ -351,7 +352,7 @@ class BaseWorker(Handlers, ABC):
     async def _transact_once(self, take: str, values: dict[str, object]) -> list[Event[Any]]:
         events: list[Event[Any]] = []
         try:
-            await self._isolated(self._handle_next(take, values, events))
+            await self._isolated(self._handle_next(take, values | {"event": ""}, events))
         finally:
             await self._own.close()
         return events

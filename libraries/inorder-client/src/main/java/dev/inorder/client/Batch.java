@@ -27,6 +27,7 @@ final class Batch {
   private Duration handling = Duration.ZERO;
   private boolean isDisconnected;
   private boolean isPartial;
+  private boolean hasTaken;
   private @Nullable Connection inUse;
   private volatile boolean isAborted;
 
@@ -41,11 +42,12 @@ final class Batch {
         return;
       }
       var taken = shared.inbox().take(connection, request);
-      if (!request.choice().isEmpty()
+      if (shared.around().isPresent()
           && !taken.stream().map(Inbox.Request::choiceOf).allMatch(request.choice()::equals)) {
         throw new SQLException("AroundTransaction needs a node of release 0.6 or later", "0A000");
       }
       events = taken;
+      hasTaken = true;
       int limit = request.limit();
       isPartial = events.size() < limit && events.stream().allMatch(event -> event.attempt() <= 1);
       if (events.size() == limit) {
@@ -142,6 +144,11 @@ final class Batch {
    */
   boolean isPartial() {
     return isPartial;
+  }
+
+  /** Whether its take has run, with or without finding events. */
+  boolean hasTaken() {
+    return hasTaken;
   }
 
   /** The time spent in the handler. */

@@ -41,11 +41,26 @@ final class Inbox {
     this.subscription = subscription;
   }
 
-  /** What a take asks for. An empty choice stands for any events. */
+  /**
+   * What a take asks for.
+   *
+   * @param choice empty for any events
+   * @param mayRetake false to leave a rolled-back event to the worker that has rolled it back
+   */
   record Request(String choice, int limit, boolean mayRetake) {
     /** Returns an event without taking it. The caller rolls back. */
-    static Request look(boolean mayRetake) {
-      return new Request("look", 1, mayRetake);
+    static final Request LOOK = new Request("look", 1, false);
+
+    static Request forAny(int limit) {
+      return new Request("", limit, false);
+    }
+
+    static Request forLookedAt(ReceivedEvent event) {
+      return new Request(choiceOf(event), 1, false);
+    }
+
+    static Request forRolledBack(ReceivedEvent event) {
+      return new Request(choiceOf(event), 1, true);
     }
 
     static String choiceOf(ReceivedEvent event) {

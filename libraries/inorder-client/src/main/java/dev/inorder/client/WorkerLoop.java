@@ -1,6 +1,8 @@
 package dev.inorder.client;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,6 +35,7 @@ final class WorkerLoop implements Runnable {
       KindCheck kindCheck,
       Handler handler,
       Optional<AroundTransaction> around,
+      int batchLimit,
       BatchPolicy policy,
       WorkerLog log,
       Duration pollInterval,
@@ -59,6 +62,7 @@ final class WorkerLoop implements Runnable {
   private final WorkerLog log;
   private final AdaptiveBatchSize batchSize;
   private volatile @Nullable Batch current;
+  private final Deque<ReceivedEvent> rolledBack = new ArrayDeque<>();
   private volatile boolean isRetired;
   private int conflicts;
   private long committedAt = System.nanoTime();
@@ -67,7 +71,7 @@ final class WorkerLoop implements Runnable {
     this.shared = shared;
     this.policy = shared.policy();
     this.log = shared.log();
-    this.batchSize = new AdaptiveBatchSize(policy.limit());
+    this.batchSize = new AdaptiveBatchSize(shared.batchLimit());
   }
 
   /** Takes the place of a thread whose handler has exceeded its time limit. */
@@ -103,7 +107,6 @@ final class WorkerLoop implements Runnable {
       }
       current = null;
       if (outcome == Outcome.OUTAGE) {
-        policy.rolledBack(batch.events().size());
         log.outage().ifPresent(shared.declaration()::repeatAfter);
       } else {
         log.available();
@@ -147,32 +150,33 @@ final class WorkerLoop implements Runnable {
     if (System.nanoTime() - committedAt > PAUSE) {
       batchSize.restart();
     }
-    boolean mayRetake = policy.nextMayRetake();
     try {
       shared.declaration().runIfDue(shared.transactions(), log);
       shared.kindCheck().runIfDue(shared.transactions(), log);
-      if (shared.around().isPresent()) {
-        return look(mayRetake).map(next -> runAround(batch, next, mayRetake)).orElse(Outcome.IDLE);
+      var own = Optional.ofNullable(rolledBack.peek());
+      var event = own.isPresent() || shared.around().isEmpty() ? own : look();
+      if (event.isPresent()) {
+        return runChosen(
+            batch,
+            event.get(),
+            own.map(Inbox.Request::forRolledBack).orElse(Inbox.Request.forLookedAt(event.get())));
       }
-      take(batch, "", mayRetake);
+      if (shared.around().isEmpty()) {
+        take(batch, Inbox.Request.forAny(batchSize.size()));
+      }
     } catch (Exception | Error e) {
-      if (mayRetake && batch.events().isEmpty()) {
-        policy.rolledBack(1);
-      }
       return recover(batch, e);
     }
     return committed(batch);
   }
 
-  private Optional<ReceivedEvent> look(boolean mayRetake) throws Exception {
+  private Optional<ReceivedEvent> look() throws Exception {
     var found = new AtomicReference<Optional<ReceivedEvent>>(Optional.empty());
     try {
       shared
           .transactions()
           .run(connection -> {
-            found.set(
-                shared.inbox().take(connection, Inbox.Request.look(mayRetake)).stream()
-                    .findFirst());
+            found.set(shared.inbox().take(connection, Inbox.Request.LOOK).stream().findFirst());
             throw new Looked();
           });
     } catch (Looked _) {
@@ -182,14 +186,14 @@ final class WorkerLoop implements Runnable {
   }
 
   /** The hook sees the transaction's error, but cannot change what follows from it. */
-  private Outcome runAround(Batch batch, ReceivedEvent event, boolean mayRetake) {
+  private Outcome runChosen(Batch batch, ReceivedEvent event, Inbox.Request request) {
     var hasRun = new AtomicBoolean();
     var failure = new AtomicReference<@Nullable Throwable>();
     Callable<Boolean> transaction =
         () -> {
           if (!hasRun.getAndSet(true)) {
             try {
-              take(batch, Inbox.Request.choiceOf(event), mayRetake);
+              take(batch, request);
             } catch (Exception | Error e) {
               failure.set(e);
               throw e;
@@ -198,12 +202,13 @@ final class WorkerLoop implements Runnable {
           return true;
         };
     try {
-      shared.around().orElseThrow().run(event, transaction);
+      shared.around().orElse((_, own) -> own.call()).run(event, transaction);
       if (!hasRun.get()) {
         throw new IllegalStateException("AroundTransaction must call its second argument");
       }
     } catch (Exception | Error e) {
       if (!hasRun.get()) {
+        rolledBack.poll();
         return fail(event, e);
       }
       if (failure.get() == null) {
@@ -212,21 +217,24 @@ final class WorkerLoop implements Runnable {
     }
     var error = failure.get();
     var outcome = error == null ? committed(batch) : recover(batch, error);
-    // Another thread was faster or has the turn, and more events may be waiting.
-    return outcome == Outcome.IDLE ? Outcome.CONFLICT : outcome;
+    // Another thread was faster, and more events may be waiting.
+    return outcome == Outcome.IDLE && batch.hasTaken() ? Outcome.PROGRESS : outcome;
   }
 
-  private void take(Batch batch, String choice, boolean mayRetake) throws Exception {
-    shared
-        .transactions()
-        .run(connection -> {
-          if (!policy.isSerial(System.nanoTime()) || shared.inbox().tryLock(connection)) {
-            batch.takeAndHandle(
-                connection, new Inbox.Request(choice, policy.size(batchSize.size()), mayRetake));
-          } else if (mayRetake) {
-            policy.rolledBack(1);
-          }
-        });
+  private void take(Batch batch, Inbox.Request request) throws Exception {
+    try {
+      shared
+          .transactions()
+          .run(connection -> {
+            if (!policy.isSerial(System.nanoTime()) || shared.inbox().tryLock(connection)) {
+              batch.takeAndHandle(connection, request);
+            }
+          });
+    } finally {
+      if (request.mayRetake() && batch.hasTaken()) {
+        rolledBack.poll();
+      }
+    }
   }
 
   private Outcome committed(Batch batch) {
@@ -234,7 +242,6 @@ final class WorkerLoop implements Runnable {
       return Outcome.IDLE;
     }
     conflicts = 0;
-    policy.settled(batch.events().size());
     batchSize.committed(batch.events().size(), batch.handling());
     log.handled(batch.events(), batch.age());
     committedAt = System.nanoTime();
@@ -252,11 +259,12 @@ final class WorkerLoop implements Runnable {
     }
     if (SqlErrors.isConflict(error) && (events != 1 || ++conflicts < CONFLICTS)) {
       policy.conflicted(System.nanoTime());
-      policy.rolledBack(events);
+      retakeSingly(batch);
       log.retrying(events, "one batch at a time", error);
       return Outcome.CONFLICT;
     }
     if (events == 0 || batch.lostConnection(error)) {
+      retakeSingly(batch);
       log.unavailable(error);
       return Outcome.OUTAGE;
     }
@@ -264,14 +272,18 @@ final class WorkerLoop implements Runnable {
     if (culprit.isPresent()) {
       return fail(culprit.get(), error);
     }
-    policy.failedAmong(events);
+    retakeSingly(batch);
     log.retrying(events, "them singly", error);
     return Outcome.PROGRESS;
   }
 
+  /** No other thread takes these until the consumer has counted their rollback. */
+  private void retakeSingly(Batch batch) {
+    batch.events().reversed().forEach(rolledBack::push);
+  }
+
   private Outcome fail(ReceivedEvent event, Throwable error) {
     conflicts = 0;
-    policy.settled(1);
     try {
       shared.transactions().run(connection -> shared.inbox().fail(connection, event, error));
       return Outcome.PROGRESS;

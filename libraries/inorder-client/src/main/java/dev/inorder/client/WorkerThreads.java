@@ -39,7 +39,6 @@ final class WorkerThreads {
   }
 
   void start(int concurrency) {
-    shared.policy().rolledBack(concurrency);
     for (int i = 0; i < concurrency; i++) {
       start(WorkerLoop::run);
     }

@@ -6,16 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 class BatchPolicyTest {
-  private final BatchPolicy policy = new BatchPolicy(100);
-
-  @Test
-  void suspectsAreTakenSinglyUntilAllAreSettled() {
-    policy.failedAmong(3);
-    policy.settled(2);
-    assertThat(policy.size(50)).isEqualTo(1);
-    policy.settled(1);
-    assertThat(policy.size(50)).isEqualTo(50);
-  }
+  private final BatchPolicy policy = new BatchPolicy();
 
   @Test
   void serialPeriodGrowsWhileConflictsRecurAndResetsAfterAQuietOne() {

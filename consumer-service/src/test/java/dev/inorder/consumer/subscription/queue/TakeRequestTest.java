@@ -51,20 +51,6 @@ class TakeRequestTest extends TakeFixture {
   }
 
   @Test
-  void lookThatMayRetakeFindsARolledBackEventButNoRunningOne() throws SQLException {
-    queue("", logged("A", 1));
-    var dying = worker();
-    var next = worker();
-    assertThat(take(dying, 1)).containsExactly("A1");
-    query(next, "SELECT set_config('inorder.retakes', 'on', true)");
-    assertThat(takeWith(next, "inorder.event", "look")).isEmpty();
-
-    dying.rollback();
-
-    assertThat(takeWith(next, "inorder.event", "look")).singleElement().asString().contains(" A ");
-  }
-
-  @Test
   void failedEventIsLookedAtAndTakenAfterItsBackoff() throws SQLException {
     queue("", logged("A", 1));
     var worker = worker();

@@ -2,7 +2,7 @@
 -- flow's first row keeps other workers away from the whole flow. Each search starts at a lower bound, so that it does not
 -- read the rows that an old snapshot keeps.
 -- A library's worker passes two more arguments as local settings (decision 0072). inorder.retakes = off leaves a rolled-back event
--- to the worker that is about to call fail for it. inorder.event = look returns an event without taking or locking it, and
+-- to the worker that has rolled it back. inorder.event = look returns an event without taking or locking it, and
 -- inorder.event = SEQ SOURCE FLOW takes only that one.
 CREATE OR REPLACE FUNCTION subscription_take(own bigint, wanted integer)
 RETURNS TABLE (source text, flow_id text, seq bigint, event_id text, kind text, schema integer, payload json)
@@ -52,22 +52,14 @@ BEGIN
     now_ms := subscription_now();
     source := (SELECT coalesce(name, source) FROM source AS origin WHERE one = 1);
     IF request = 'look' THEN
-      IF current_setting('inorder.retakes', true) = 'on' THEN
-        -- Only a lock tells a rolled-back row from one whose handler is running. Such a row has a taker already.
-        SELECT flow_id, seq INTO flow_id, seq FROM subscription_head AS head WHERE is_taken AND address = ANY (ARRAY(
-          SELECT ctid FROM subscription_event WHERE subscription = own AND ready = 1 AND position >= first_ready ORDER BY position LIMIT 1000))
-        LIMIT 1 FOR UPDATE OF head SKIP LOCKED;
-      END IF;
-      IF flow_id IS NULL THEN
-        -- The choice among a few keeps workers from all asking for the same event.
-        SELECT flow_id, seq INTO flow_id, seq FROM (
-          (SELECT flow_id, seq FROM subscription_head AS head WHERE subscription = own AND ready = 1 AND position >= first_ready AND NOT is_taken
-            AND (SELECT abs(now_ms - failed_at) FROM subscription_event WHERE ctid = head.address AND attempts > 0) < 1000 IS NOT TRUE
-            ORDER BY position LIMIT 4)
-          UNION ALL
-          (SELECT flow_id, seq FROM subscription_head WHERE subscription = own AND retry_at <= now_ms AND NOT is_taken ORDER BY retry_at LIMIT 1)
-        ) AS few ORDER BY gen_random_uuid() LIMIT 1;
-      END IF;
+      -- The choice among a few keeps workers from all asking for the same event.
+      SELECT flow_id, seq INTO flow_id, seq FROM (
+        (SELECT flow_id, seq FROM subscription_head AS head WHERE subscription = own AND ready = 1 AND position >= first_ready AND NOT is_taken
+          AND (SELECT abs(now_ms - failed_at) FROM subscription_event WHERE ctid = head.address AND attempts > 0) < 1000 IS NOT TRUE
+          ORDER BY position LIMIT 4)
+        UNION ALL
+        (SELECT flow_id, seq FROM subscription_head WHERE subscription = own AND retry_at <= now_ms AND NOT is_taken ORDER BY retry_at LIMIT 1)
+      ) AS few ORDER BY gen_random_uuid() LIMIT 1;
     ELSIF split_part(request, ' ', 2) = coalesce(source, '') THEN
       seq := split_part(request, ' ', 1);
       flow_id := substr(request, length(concat(seq, ' ', source, ' ')) + 1);
@@ -89,7 +81,8 @@ BEGIN
     IF first_retry <= now_ms THEN
       UPDATE subscription_event SET ready = 1, retry_at = NULL WHERE ctid = (
         SELECT address FROM subscription_head AS head WHERE subscription = own AND flow_id = subscription_take.flow_id COLLATE "C"
-        AND seq = subscription_take.seq AND retry_at <= now_ms AND NOT is_taken FOR UPDATE OF head SKIP LOCKED)
+        AND seq = subscription_take.seq AND retry_at <= now_ms AND (NOT is_taken OR current_setting('inorder.retakes', true) = 'on')
+        FOR UPDATE OF head SKIP LOCKED)
       RETURNING position INTO retried;
     END IF;
     first_ready := requested;
