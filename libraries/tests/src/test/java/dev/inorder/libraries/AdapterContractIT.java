@@ -265,7 +265,7 @@ class AdapterContractIT extends WorkerFixture {
             transactions.add(calls.toString());
           }
         };
-    start(Worker.builder(counting, name, (connection, event) -> calls.append("e")));
+    start(Worker.builder(counting, name, (connection, event) -> calls.append("e")).batchSize(100));
 
     Stack.eventually(() -> assertThat(transactions).contains("S"));
     // Version 13 does not report the end of a transaction, so the worker asks after each event.
