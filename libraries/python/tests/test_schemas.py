@@ -20,7 +20,7 @@ CASES = Path(os.environ["CHECKOUT"], "testing/system-tests/src/test/workers/sche
 def register(name, events):
     body = f'{{"type":"{name}","events":{events}}}'
     url = f"{os.environ['PRODUCER_URL']}/flow-types/{name}"
-    response = httpx.put(url, content=body, headers={"content-type": "application/json"})
+    response = httpx.put(url, content=body, headers={"content-type": "application/json"}, timeout=120)
     assert response.is_success, response.text
 
 

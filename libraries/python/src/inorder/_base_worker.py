@@ -271,7 +271,7 @@ class BaseWorker(Handlers, ABC):
         values |= _retaking(rolled_back) if rolled_back else {}
         events: list[Event[Any]] = []
         try:
-            return await self._isolated(self._handle_next(_TAKE.format(self._inbox), values, events))
+            return await self._handle_next(_TAKE.format(self._inbox), values, events)
         except BaseException as error:
             if not events and _is_conflict(error):
                 return False
@@ -288,9 +288,14 @@ class BaseWorker(Handlers, ABC):
 
     async def _handle_next(self, take: str, values: dict[str, object], events: list[Event[Any]]) -> bool:
         """Handles what `take` returns, and leaves that in `events` even if it raises. Returns whether it found any."""
-        if not (around := self._settings["around"]):
-            await self._transact(take, values, events)
-            return bool(events)
+        if around := self._settings["around"]:
+            return await self._isolated(self._handle_in_hook(around, take, values, events))
+        await self._transact(take, values, events)
+        return bool(events)
+
+    async def _handle_in_hook(
+        self, around: Callable[[Event[Any]], Any], take: str, values: dict[str, object], events: list[Event[Any]]
+    ) -> bool:
         with suppress(Rollback):
             async with self._transaction() as (_, driver, lease), self._guarded(driver):
                 events += await self._take(driver, lease, take, values | {"event": "look"})
@@ -312,7 +317,7 @@ class BaseWorker(Handlers, ABC):
         for retries in range(_CONFLICT_RETRIES + 1):
             events.clear()
             try:
-                has_appended = await self._take_and_handle(take, values, events)
+                has_appended = await self._isolated(self._take_and_handle(take, values, events))
                 break
             except Exception as error:
                 if retries == _CONFLICT_RETRIES or len(events) > 1 or not _is_conflict(error):
@@ -352,7 +357,7 @@ class BaseWorker(Handlers, ABC):
     async def _transact_once(self, take: str, values: dict[str, object]) -> list[Event[Any]]:
         events: list[Event[Any]] = []
         try:
-            await self._isolated(self._handle_next(take, values | {"event": ""}, events))
+            await self._handle_next(take, values | {"event": ""}, events)
         finally:
             await self._own.close()
         return events
