@@ -63,7 +63,7 @@ class Proxy:
 def proxy(url, monkeypatch):
     monkeypatch.setattr("inorder._base_worker._LISTEN_INTERVAL", 0.2)
     monkeypatch.setattr("inorder._base_worker._SUBSCRIBE_TIMEOUT", 2)
-    for module in ("_watchdog", "_base_worker"):
+    for module in ("_watchdog", "_transactions"):
         monkeypatch.setattr(f"inorder.{module}.RESPONSE_TIMEOUT", 2)
     with contextlib.closing(Proxy(url)) as proxy:
         yield proxy

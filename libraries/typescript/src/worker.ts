@@ -1,15 +1,13 @@
-import { randomInt } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
 import type { Socket } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
-import { Client, Pool, type ClientConfig, type PoolClient } from 'pg';
-import { appended, select, type Adapter, type Orm, type TransactionOf } from './adapters.js';
+import { Client, Pool, type ClientConfig } from 'pg';
+import type { Adapter, Orm, TransactionOf } from './adapters.js';
+import { Batches, pause, SERIALIZATION_FAILURE } from './batches.js';
 import { wrapPg } from './drivers.js';
-import { codeOf, describe, translated, withStackTrace } from './errors.js';
-import { received, type Event } from './events.js';
+import { codeOf, describe, translated } from './errors.js';
+import type { Event } from './events.js';
 import { Handlers } from './handlers.js';
-import { decode } from './json.js';
-import { leased, TimeoutError, type Clock } from './lease.js';
 import { guarded, quoted, WORKER_GUARD } from './transaction.js';
 
 export interface WorkerOptions {
@@ -49,19 +47,7 @@ const TIMEOUTS = {
 };
 const HEARTBEAT_MS = 10_000;
 const NO_SUBSCRIPTION = '42704';
-const SERIALIZATION_FAILURE = '40001';
-const DEADLOCK = '40P01';
-const LOCK_TIMEOUT = '55P03';
 const SUBSCRIBE_ATTEMPTS = 10;
-const CONFLICT_RETRIES = 4;
-/** With a transaction's own number, the key of a lock that shows its session, also behind a pooler. */
-const MARK = 1768845170;
-const TERMINATE = `SELECT pg_terminate_backend(pid) FROM pg_locks
-  WHERE locktype = 'advisory' AND classid = ${MARK} AND objid = $1::integer AND objsubid = 2`;
-const LOOKED = new Error('This rolls back the transaction that has only looked for an event');
-
-/** Returns the statement that takes events, with its values. The arguments are those of the consumer's subscription_take. */
-type Take = (request: string, mayRetake: boolean) => [string, string[]];
 
 /** Handles a subscription's events, in order within each flow. What a handler writes through `db` happens once. */
 export class Worker<Source extends Orm | Pool = Pool> extends Handlers<TransactionOf<Source>> {
@@ -103,17 +89,17 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
   async subscribe(): Promise<void> {
     if (this.routes.size === 0) throw new Error('A worker needs a handler before it subscribes');
     this.hasSubscribed = true;
-    const pool = this.#newPool();
+    const batches = this.#newBatches();
     try {
       for (let attempt = 1; ; attempt++) {
         try {
-          return await this.#subscribe(pool, { isRequired: true });
+          return await this.#subscribe(batches, { isRequired: true });
         } catch (error) {
           if (codeOf(error) !== SERIALIZATION_FAILURE || attempt === SUBSCRIBE_ATTEMPTS) throw translated(error);
         }
       }
     } finally {
-      await pool.end();
+      await batches.pool.end();
     }
   }
 
@@ -153,39 +139,33 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
    * @internal
    */
   async handleOnce(take: string, values: string[] = []): Promise<Event[]> {
-    const pool = this.#newPool();
+    const batches = this.#newBatches();
     const events: Event[] = [];
-    await this.#handleNext(pool, () => [take, values], events).finally(() => pool.end());
+    await batches.handleNext(() => [take, values], events).finally(() => batches.pool.end());
     return events;
   }
 
-  #newPool(): Pool {
+  #newBatches(): Batches<TransactionOf<Source>> {
     wrapPg();
     // The pool replaces an idle connection that breaks.
-    return new Pool({ ...this.#config, max: this.#options.concurrency }).on('error', () => undefined);
+    const pool = new Pool({ ...this.#config, max: this.#options.concurrency }).on('error', () => undefined);
+    return new Batches(pool, {
+      subscription: this.subscription, inbox: this.#inbox, options: this.#options, config: this.#config, orm: this.#orm,
+      batchSize: this.isExternal ? 1 : this.#options.batchSize, stopping: this.#stopping.signal, abandoning: this.#abandoning.signal,
+      handle: (event, db, signal) => this.handle(event, db, signal),
+      log: (message, ...error) => this.#log(message, ...error),
+    });
   }
 
   async #serve(): Promise<void> {
-    const pool = this.#newPool();
-    const loops = Promise.all(Array.from({ length: this.#options.concurrency }, () => this.#work(pool))).then(() => pool.end());
+    const batches = this.#newBatches();
+    const loops = Promise.all(Array.from({ length: this.#options.concurrency }, () => this.#work(batches))).then(() => batches.pool.end());
     await this.#listen();
     const finished = new AbortController();
     await Promise.race([loops.then(() => finished.abort()), pause(this.#options.shutdownTimeoutMs, finished.signal)]);
     if (finished.signal.aborted) return;
     this.#log('the shutdown timeout has passed, so the running transactions roll back');
     this.#abandoning.abort(new Error('The worker has stopped'));
-  }
-
-  #transaction<Db, T>(adapter: Adapter<Db>, work: (db: Db, clock: Clock) => Promise<T>): Promise<T> {
-    return leased(adapter, (db, clock) => {
-      this.#limitQueries(clock);
-      return work(db, clock);
-    }, { beginMs: this.#config.connectionTimeoutMillis, signal: this.#abandoning.signal });
-  }
-
-  #limitQueries(clock: Clock): void {
-    const limit = this.#config.query_timeout;
-    clock.limit(limit, `A query got no response within ${limit} ms: the connection is lost, or query_timeout is too short`);
   }
 
   #wake(): void {
@@ -198,14 +178,14 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
     this.#options.log(`${this.subscription}: ${message}`, ...error);
   }
 
-  async #work(pool: Pool): Promise<void> {
+  async #work(batches: Batches<TransactionOf<Source>>): Promise<void> {
     for (let backoff = 0; !this.#stopping.signal.aborted;) {
       const woken = this.#woken.signal;
       try {
-        if (this.#mustSubscribe) await this.#subscribe(pool);
-        const isIdle = !await this.#handleBatch(pool);
+        if (this.#mustSubscribe) await this.#subscribe(batches);
+        const isIdle = !await batches.handleBatch();
         // This renews the kinds, and a pooler can hide a restore or a failover.
-        if (performance.now() > this.#subscribedAt + (this.#unreached ? 5000 : 60_000)) await this.#subscribe(pool);
+        if (performance.now() > this.#subscribedAt + (this.#unreached ? 5000 : 60_000)) await this.#subscribe(batches);
         if (this.outage && this.outage !== this.#unreached) this.#log('takes events again');
         [this.outage, backoff] = [this.#unreached, 0];
         if (isIdle) await pause(this.#options.pollIntervalMs, woken);
@@ -222,9 +202,9 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
   }
 
   /** Unless it is required, a role without the grant leaves the subscription alone. */
-  async #subscribe(pool: Pool, { isRequired = false } = {}): Promise<void> {
+  async #subscribe(batches: Batches<TransactionOf<Source>>, { isRequired = false } = {}): Promise<void> {
     const warn = (notice: { message?: string }): void => this.#log(String(notice.message));
-    await this.#transaction(own(pool), async db => {
+    await batches.inOwnTransaction(async db => {
       const mayCall = async (signature: string): Promise<boolean> => Boolean(
         (await db.query("SELECT WHERE has_function_privilege(to_regprocedure($1), 'EXECUTE')", [`${this.#inbox}.${signature}`])).rowCount);
       const values = [this.subscription, [...this.routes.keys()]];
@@ -245,113 +225,6 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
       }
     });
     [this.#mustSubscribe, this.#subscribedAt] = [false, performance.now()];
-  }
-
-  /** Handles the next events, or one that this loop has rolled back. Returns whether there were any. */
-  async #handleBatch(pool: Pool, rolledBack?: Event): Promise<boolean> {
-    const size = this.isExternal ? 1 : this.#options.batchSize;
-    const take: Take = (request, mayRetake) => [
-      `SELECT * FROM ${this.#inbox}.take_with_context(
-        CASE WHEN set_config('inorder.retakes', $1, true) || set_config('inorder.event', $2, true) IS NOT NULL THEN $3::text END,
-        $4::text::integer), ${this.#inbox}.replay_of(flow_id, seq)`,
-      [mayRetake ? 'on' : 'off', request, this.subscription, String(request ? 1 : size)],
-    ];
-    const events: Event[] = [];
-    try {
-      return await this.#handleNext(pool, rolledBack ? () => take(requestFor(rolledBack), true) : take, events);
-    } catch (error) {
-      const [event, ...others] = events;
-      if (!event && isConflict(error)) return false;
-      if (!event) throw error;
-      if (others.length === 0) return this.#fail(pool, event, error).then(() => true);
-      this.#log(`retries a batch of ${events.length} events singly after ${describe(error)}`);
-    }
-    // Other workers leave them alone until the consumer has counted their rollback.
-    for (const event of events) if (!this.#stopping.signal.aborted) await this.#handleBatch(pool, event);
-    return true;
-  }
-
-  /** Leaves what it takes in `events`, so that the caller knows them after a failure too. Returns whether it found any. */
-  async #handleNext(pool: Pool, take: Take, events: Event[]): Promise<boolean> {
-    const { around } = this.#options;
-    if (!around) return this.#transact(pool, take, '', events).then(() => events.length > 0);
-    await this.#take(pool, take('look', false), async taken => {
-      events.push(...taken);
-      throw LOOKED;
-    }).catch((error: unknown) => error === LOOKED || Promise.reject(error));
-    const [event] = events;
-    if (!event) return false;
-    let transaction: Promise<void> | undefined;
-    await around({ ...event, payload: Object(decode(event.json, true)) }, () => (transaction ??= this.#transact(pool, take, requestFor(event), events)));
-    // The hook may have swallowed its error.
-    await (transaction ?? Promise.reject(new Error('around must call its second argument, which runs the transaction')));
-    return true;
-  }
-
-  async #transact(pool: Pool, take: Take, request: string, events: Event[]): Promise<void> {
-    for (let retries = 0, statement = take(request, false); ; retries++) {
-      events.length = 0;
-      try {
-        const hasAppended = await this.#take(pool, statement, async (taken, db, clock) => {
-          if (request && taken.some(event => requestFor(event) !== request)) throw new Error('around needs a node of release 0.6 or later');
-          events.push(...taken);
-          await this.#handleEach(taken, db, clock);
-          return appended.has(Object(db));
-        });
-        // The node also polls, so a wake-up may be lost.
-        if (hasAppended && this.#orm) void pool.query('NOTIFY inorder_outbox').catch(() => undefined);
-        return;
-      } catch (error) {
-        if (retries === CONFLICT_RETRIES || events.length > 1 || !isConflict(error)) throw error;
-        if (events[0]) statement = take(requestFor(events[0]), true);
-        await pause(Math.random() * 10 * retries, this.#stopping.signal);
-      }
-    }
-  }
-
-  async #handleEach(events: Event[], db: TransactionOf<Source>, clock: Clock): Promise<void> {
-    const { timeLimitMs } = this.#options;
-    for (const event of events) {
-      clock.limit(timeLimitMs, `The handler did not finish within its timeLimitMs of ${timeLimitMs}. It is slow or hangs, `
-        + 'waits for a connection of a pool that is used up, or the connection is lost');
-      await this.handle(event, db, clock.signal);
-      clock.signal.throwIfAborted();
-    }
-    this.#limitQueries(clock);
-  }
-
-  /** Runs a transaction that begins by taking events. */
-  async #take<T>(
-    pool: Pool, [take, values]: ReturnType<Take>, work: (taken: Event[], db: TransactionOf<Source>, clock: Clock) => Promise<T>,
-  ): Promise<T> {
-    const adapter = this.#orm ?? own<TransactionOf<Source>>(pool);
-    const mark = String(randomInt(2 ** 31));
-    const sql = `WITH event AS (${take}) SELECT to_json(event)::text AS row, payload::text AS json
-      FROM event, pg_advisory_xact_lock_shared(${MARK}, $${values.length + 1}::text::integer) AS mark`;
-    try {
-      return await this.#transaction(adapter, async (db, clock) => {
-        const rows = await select(adapter.join(db), sql, [...values, mark]);
-        return work(rows.map(([row = '', json = '']) => received(JSON.parse(row), json)), db, clock);
-      });
-    } catch (error) {
-      // A session that is lost or busy does not notice its closed socket, and would keep its flows locked.
-      if (error instanceof TimeoutError) {
-        await this.#transaction(own(pool), async db => {
-          await db.query('SET LOCAL ROLE NONE'); // Only the login role may end its sessions.
-          await db.query(TERMINATE, [mark]);
-        }).catch(() => undefined);
-      }
-      throw error;
-    }
-  }
-
-  async #fail(pool: Pool, { flowId, seq, source }: Event, error: unknown): Promise<void> {
-    this.#log(`seq ${seq} of flow ${JSON.stringify(flowId)} failed`, error);
-    await this.#transaction(own(pool), async db => {
-      await db.query("SET LOCAL lock_timeout = '5s'"); // A worker in plain SQL may have taken the event by now.
-      const values = [this.subscription, flowId, seq, withStackTrace(error), source];
-      await db.query(`SELECT ${this.#inbox}.fail($1, $2, $3, $4, $5)`, values);
-    }).catch((refusal: unknown) => codeOf(refusal) === LOCK_TIMEOUT || Promise.reject(refusal));
   }
 
   /** Resolves when the worker stops. Polling covers a lost wake-up, and the other loops report an outage. */
@@ -384,21 +257,4 @@ export class Worker<Source extends Orm | Pool = Pool> extends Handlers<Transacti
       await pause(1000, stopping);
     }
   }
-}
-
-/** The transactions of a worker's own pool begin without the settings that earlier handlers have left. */
-function own<Db = PoolClient>(pool: Pool): Adapter<Db> {
-  return guarded<Db>(pool, `RESET ALL; RESET ROLE; ${WORKER_GUARD}`);
-}
-
-function isConflict(error: unknown): boolean {
-  return [SERIALIZATION_FAILURE, DEADLOCK].includes(codeOf(error));
-}
-
-function requestFor({ seq, source, flowId }: Event): string {
-  return `${seq} ${source ?? ''} ${flowId}`;
-}
-
-function pause(milliseconds: number, signal: AbortSignal): Promise<void> {
-  return setTimeout(milliseconds, undefined, { signal }).catch(() => undefined);
 }

@@ -4,10 +4,12 @@ from collections.abc import Callable, Coroutine, Iterator
 from contextlib import AbstractAsyncContextManager, closing, contextmanager, suppress
 from typing import Any, Self, Unpack
 
-from ._base_worker import BaseWorker, Job, Run, Settings, T
+from ._base_worker import BaseWorker, Job, Run
 from ._calls import log
 from ._connections import connections_to
 from ._events import Event
+from ._settings import Settings
+from ._transactions import T
 
 _ROLLBACK_TIMEOUT = 5
 

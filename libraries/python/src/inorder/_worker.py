@@ -8,11 +8,13 @@ from contextvars import copy_context
 from typing import Any, Self, Unpack
 
 from ._awaiting import finish
-from ._base_worker import BaseWorker, Job, Run, Settings, T
+from ._base_worker import BaseWorker, Job, Run
 from ._calls import log
 from ._connections import connections_to
 from ._events import Event
 from ._handlers import NEEDS_LOOP
+from ._settings import Settings
+from ._transactions import T
 
 
 class ThreadWorker(BaseWorker):

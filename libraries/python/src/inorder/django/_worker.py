@@ -9,12 +9,13 @@ from django.db import connections, reset_queries
 from django.utils.module_loading import autodiscover_modules
 
 from .._adapters import driver_for
-from .._base_worker import Job, Run, Settings
+from .._base_worker import Job, Run
 from .._calls import log
 from .._connections import TIMEOUTS, Connections, Rollback
 from .._django_wrapper import reconfigured
 from .._driver import Driver
 from .._events import Event
+from .._settings import Settings
 from .._sql import quoted
 from .._worker import ThreadWorker
 from ._handlers import DjangoHandlers
