@@ -6,7 +6,7 @@ import { Pool } from 'pg';
 
 const [url, subscriptions, seed, mode] = process.argv.slice(2);
 const tenant = new AsyncLocalStorage();
-let hasConflicted = false;
+let conflicts = 0;
 let shouldHold = false;
 let calls = Number(BigInt(seed) % 100n);
 
@@ -36,7 +36,7 @@ function create(name) {
     // The worker's own connection must not keep this for the next event.
     if (!orm) await raw(db, "SELECT 1 / (current_setting('search_path') <> 'pg_catalog')::integer; SET search_path = pg_catalog");
     await table.insert(db, { subscription: name, source, flowId, seq, body: tenant.getStore() ?? 'none' });
-    if (kind === 'job.conflicting' && !hasConflicted && (hasConflicted = true)) await raw(db, "DO 'BEGIN RAISE serialization_failure; END'");
+    if (kind === 'job.conflicting' && ++conflicts <= 3) await raw(db, "DO 'BEGIN RAISE serialization_failure; END'");
     if (kind === 'job.flaky' && attempt === 1) await raw(db, 'SELECT 1 FROM pg_sleep(0.05)').then(fail);
   }
 

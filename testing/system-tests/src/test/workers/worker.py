@@ -5,6 +5,7 @@ import contextlib
 import contextvars
 import functools
 import inspect
+import itertools
 import os
 import random
 import re
@@ -18,7 +19,7 @@ import inorder
 chosen, url, subscriptions, seed, mode = sys.argv[1:]
 url = url.removeprefix("jdbc:")
 should_hold = threading.Event()
-has_conflicted = threading.Event()
+conflicts = itertools.count(1)
 tenant = contextvars.ContextVar("tenant", default="none")
 random.seed(seed)
 INSERT = "INSERT INTO app.handled (subscription, source, flow_id, seq, body) VALUES (%s, %s, %s, %s, %s)"
@@ -275,8 +276,7 @@ def create(name):
         if adapter.has_own_connections:
             await done(adapter.execute(db, "SELECT 1 / (current_setting('search_path') <> 'pg_catalog')::integer"))
             await done(adapter.execute(db, "SET search_path = pg_catalog"))
-        if event.kind == "job.conflicting" and not has_conflicted.is_set():
-            has_conflicted.set()
+        if event.kind == "job.conflicting" and next(conflicts) <= 3:
             await done(adapter.execute(db, "DO 'BEGIN RAISE serialization_failure; END'"))
         if event.kind == "job.flaky" and event.attempt == 1:
             await done(adapter.execute(db, "SELECT pg_sleep(0.05)"))

@@ -10,7 +10,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -20,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 public final class ContractWorker {
   private static final ScopedValue<String> TENANT = ScopedValue.newInstance();
 
-  private final AtomicBoolean hasConflicted = new AtomicBoolean();
+  private final AtomicInteger conflicts = new AtomicInteger();
   private final HandledTable table = new HandledTable();
   private final Outbox outbox = new Outbox();
   private final String subscription;
@@ -106,7 +106,7 @@ public final class ContractWorker {
         event.flowId(),
         event.seq(),
         TENANT.orElse("none"));
-    if (event.kind().equals("job.conflicting") && !hasConflicted.getAndSet(true)) {
+    if (event.kind().equals("job.conflicting") && conflicts.incrementAndGet() <= 3) {
       Jdbc.run(connection, "DO 'BEGIN RAISE serialization_failure; END'");
     }
     if (event.kind().equals("job.flaky") && event.attempt() == 1) {

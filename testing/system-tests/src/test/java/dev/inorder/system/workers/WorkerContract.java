@@ -14,6 +14,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -261,7 +262,7 @@ abstract class WorkerContract {
 
   private void assertThatEventsAreIndependent(Handler worker, @Nullable String tenant)
       throws SQLException {
-    List<String> calls = new ArrayList<>(List.of("conflict 1 1", "conflict 1 1"));
+    List<String> calls = new ArrayList<>(Collections.nCopies(4, "conflict 1 1"));
     List<String> rows = new ArrayList<>();
     append("conflict", "conflicting", 1);
     rows.add("conflict 1 " + requireNonNullElse(tenant, name + "conflict"));
@@ -282,9 +283,10 @@ abstract class WorkerContract {
             () -> assertThat(sql(handled, name)).containsExactlyInAnyOrderElementsOf(rows));
     await().until(() -> worker.calls().size() >= calls.size());
     assertThat(worker.calls())
-        // If the consumer counts a rollback before its failure is recorded, that includes the next
-        // seq.
-        .map(call -> call.substring(name.length()).replaceFirst(" 2 2$", " 2 1"))
+        .map(call -> call.substring(name.length()))
+        // The consumer may count a rollback just before its worker acts on it. For a failure, that
+        // includes the next seq. Three recorded conflicts would lead to attempt 4.
+        .map(call -> call.replaceFirst(" 2 2$", " 2 1").replaceFirst("^(conflict 1) [23]$", "$1 1"))
         .containsExactlyInAnyOrderElementsOf(calls);
     assertThat(sql("SELECT DISTINCT xmin::text FROM app.handled WHERE subscription = ?", name))
         .hasSameSizeAs(rows);
