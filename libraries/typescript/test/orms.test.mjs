@@ -9,7 +9,7 @@ import { drizzle } from 'drizzle-orm/node-postgres';
 import { append, Conflict, InvalidRequest, InvalidTransition, readEvents, readFlow, Stale, transaction, Webhooks } from 'inorder';
 import pg from 'pg';
 import { open, ORMS } from './orms.mjs';
-import { DATABASE_URL, eventually, ignore, newName, pool, says, SECRET, setUp, signed } from './support.mjs';
+import { DATABASE_URL, eventually, ignore, pool, says, SECRET, setUp, signed } from './support.mjs';
 
 /** Forwards to PostgreSQL. After `lose`, it has ended its sessions and keeps the clients' sockets open. */
 async function startProxy(t) {
