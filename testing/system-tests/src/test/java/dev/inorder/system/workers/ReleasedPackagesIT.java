@@ -95,6 +95,10 @@ class ReleasedPackagesIT {
     Packages.run(installed, "cp \"$SOURCES\"/application.* .", sources);
     try (var node = new ApplicationNode(folder)) {
       node.server.query(REVOKE + Files.readString(ofGrants.file("packages/grants.sql")));
+      if (ofGrants == Release.V0_4) {
+        // Its packages checked no payloads, so the changelog has this upgrade step.
+        node.server.query("GRANT EXECUTE ON FUNCTION outbox.append_validated TO app");
+      }
       var script = language.run.formatted("application") + " \"$DATABASE\" \"$PRODUCER\"";
       var urls =
           Map.of(
