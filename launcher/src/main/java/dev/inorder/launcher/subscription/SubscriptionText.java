@@ -97,7 +97,7 @@ public record SubscriptionText(Terminal terminal, Optional<String> source, Strin
             Column.id("source"));
     List<String> lines = new ArrayList<>(List.of(""));
     lines.addAll(table.add(events).lines(terminal));
-    return lines;
+    return List.copyOf(lines);
   }
 
   /** The failing flows of one source, and the commands for the first of them. */
