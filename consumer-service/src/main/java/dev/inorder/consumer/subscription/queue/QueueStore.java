@@ -236,7 +236,7 @@ public final class QueueStore {
   public List<RunningEvent> running(Subscription subscription, Optional<FlowId> flow) {
     return subscription.definition().destination().isPresent()
         ? List.of()
-        : database.read(view -> RunningEvent.list(view, subscription.id(), flow));
+        : database.read(view -> SqlRunningEvents.list(view, subscription.id(), flow));
   }
 
   public FailureStore failures(Subscription subscription) {
