@@ -239,7 +239,8 @@ describe('a worker recovers when a proxy loses its sessions, in a handler and wh
       }, { database, shutdownTimeoutMs: 1000, timeLimitMs: 3000 });
       for (const seq of [1, 2]) {
         await add();
-        await eventually(async () => (await rows()).length === seq, 60_000);
+        await eventually(async () => (await rows()).length === seq, 60_000)
+          .catch(async () => assert.fail(`Seq ${seq} has the rows ${await rows()}, after ${logged}`));
       }
       assert.match(logged.join(), /the connection is lost/);
       const begins = proxy.begins();

@@ -50,7 +50,8 @@ export function setUp(t) {
     add: (id = flow) => transaction(pool, db => append(db, id, `job.${flow}`)),
     start(orm, handler, { database = DATABASE_URL, ...options } = {}) {
       const log = (...parts) => logged.push(inspect(parts, { depth: 5, breakLength: Infinity }));
-      const worker = new Worker(database, flow, { orm, log, pollIntervalMs: 20, ...options }).on(`job.${flow}`, handler);
+      // Without a start, the worker is refused if another test deletes its subscription between the event and the subscribe.
+      const worker = new Worker(database, flow, { orm, log, start: 'beginning', pollIntervalMs: 20, ...options }).on(`job.${flow}`, handler);
       worker.start();
       t.after(() => worker.close());
       return worker;
