@@ -54,7 +54,7 @@ def test_fastapi_shares_its_pool_with_the_worker_in_each_lifespan(url, name, row
 
 
 @pytest.mark.parametrize("pre_ping", [False, True])
-def test_plain_worker_leaves_fastapis_pool_intact_and_names_async_worker(url, name, rows, fails_with, pre_ping):
+def test_plain_worker_leaves_fastapis_pool_intact_and_names_async_worker(url, name, rows, eventually, caplog, pre_ping):
     sessions = async_sessionmaker(create_async_engine(with_asyncpg(url), pool_pre_ping=pre_ping))
     worker = inorder.Worker(url, name)
 
@@ -73,7 +73,8 @@ def test_plain_worker_leaves_fastapis_pool_intact_and_names_async_worker(url, na
 
     with shop(name, sessions, running) as client:
         client.post("/orders/1").raise_for_status()
-        assert fails_with("different loop" if pre_ping else "AsyncWorker")  # No event precedes the pool's ping.
+        # No event precedes the pool's ping. The retry gets a connection of its own, so only the log keeps the error.
+        eventually(lambda: ("different loop" if pre_ping else "AsyncWorker") in caplog.text)
         for number in range(2, 21):
             client.post(f"/orders/{number}").raise_for_status()
     assert rows() == [*range(1, 21)]
