@@ -28,7 +28,7 @@ class Call:
     traceparent: str | None
     db: Any
     connection: Any
-    on_other_write: Callable[["Call", str, str], None]  # It gets the library, and the database's name.
+    on_other_write: Callable[["Call", str, str], None]  # It gets the library, and for Django the database's name.
     is_external: bool
     blocked_thread: int | None  # The thread that waits for the handler, unless that runs on the application's loop
     own_loop: asyncio.AbstractEventLoop | None = None  # A loop that ends with the call, and runs on another thread
@@ -36,7 +36,7 @@ class Call:
     has_appended: bool = False
     is_over: bool = False
 
-    def check_write(self, connection: Any, library: str, database: str) -> None:
+    def check_write(self, connection: Any, library: str, database: str = "") -> None:
         """Is called before a write, and raises if the handler may not make it on that connection."""
         if _identity(connection) is not _identity(self.connection):
             self.on_other_write(self, library, database)

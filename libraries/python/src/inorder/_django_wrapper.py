@@ -3,6 +3,7 @@
 import re
 import sys
 from collections.abc import Callable
+from functools import cache
 from typing import Any
 from weakref import WeakSet
 
@@ -21,11 +22,17 @@ def uses_django() -> bool:
 def wrap_django_connections() -> None:
     """Covers the connections of this thread, and those that any thread opens from now on."""
     from django.db import connections
+
+    _wrap_new_connections()
+    for connection in connections.all(initialized_only=True):
+        _wrap(connection)
+
+
+@cache
+def _wrap_new_connections() -> None:
     from django.db.backends.signals import connection_created
 
     connection_created.connect(_wrap)
-    for connection in connections.all(initialized_only=True):
-        _wrap(connection)
 
 
 def _wrap(connection: Any, **_: object) -> None:

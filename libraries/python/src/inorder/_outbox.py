@@ -63,7 +63,7 @@ async def _append(
         raise RuntimeError(_AUTOCOMMIT)
     native = await driver.native()
     if call := current_call():
-        call.check_write(native.db, "append", "")
+        call.check_write(native.db, "append")
         call.has_appended = True
     try:
         async with driver.exclusive():

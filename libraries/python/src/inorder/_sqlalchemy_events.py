@@ -47,7 +47,7 @@ def _listen() -> None:
 
 def _before_statement(connection: Any, cursor: Any, sql: str, *_: object) -> None:
     if (call := current_call()) and WRITE.match(sql):
-        call.check_write(connection.connection.driver_connection, "SQLAlchemy", str(connection.engine.url.database))
+        call.check_write(connection.connection.driver_connection, "SQLAlchemy")
 
 
 def _on_added(session: Any, instance: object) -> None:
@@ -61,7 +61,7 @@ def _on_added(session: Any, instance: object) -> None:
         except UnboundExecutionError:
             return
         if bind is bind.engine:  # A session on a connection may be in the event's transaction.
-            call.check_write(None, "SQLAlchemy", str(bind.url.database))
+            call.check_write(None, "SQLAlchemy")
 
 
 def _ending_loop(record: Any) -> asyncio.AbstractEventLoop | None:
