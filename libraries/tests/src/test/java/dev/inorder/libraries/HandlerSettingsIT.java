@@ -118,7 +118,7 @@ class HandlerSettingsIT extends WorkerFixture {
                 throw new IllegalStateException(error);
               }
               if (error.equals("in the handler")) {
-                catchException(transaction::call);
+                var _ = catchException(transaction::call);
               }
             }));
     awaitError(error);
