@@ -82,6 +82,22 @@ class TakeRequestTest extends TakeFixture {
     assertThat(status("stock").has("running")).isFalse();
   }
 
+  @Test
+  void runningEventNamesItsSourceAndNotTheSameFlowOfAnother() throws SQLException {
+    applyTo(addSecondSource(), logged("A", 1));
+    var worker = worker();
+    var taken = new ArrayList<String>();
+    eventually(() -> {
+      taken.addAll(query(worker, "SELECT source FROM $.take('stock', 1)"));
+      assertThat(taken).isNotEmpty();
+    });
+    queue("?source=" + SOURCE, logged("A", 1));
+
+    assertThat(status("stock").path("running").findValuesAsText("source")).isEqualTo(taken);
+    assertThat(consumer.get("/projection/A?source=" + SOURCE).body().findValues("running"))
+        .isEmpty();
+  }
+
   private List<String> takeWith(Connection worker, String setting, String value)
       throws SQLException {
     query(worker, "SELECT set_config('%s', '%s', true)".formatted(setting, value));

@@ -5,92 +5,27 @@ import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.inorder.client.ReceivedEvent;
-import dev.inorder.launcher.client.Client;
 import dev.inorder.system.handlers.Handler;
-import dev.inorder.system.handlers.Jdbc;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scenarios that every worker must pass with each of its adapters, against a real node. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@SuppressWarnings("NullAway.Init")
-abstract class WorkerContract {
+abstract class WorkerContract extends WorkerFixture {
   private static final String TRACE_ID = "4bf92f3577b34da6a3ce929d0e0e4736";
 
-  /** A handler waits after it has written seq 5, while the test holds the lock. */
-  private static final String TRIGGERS =
-      """
-      CREATE FUNCTION app.check_row() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
-        IF TG_NAME = 'at_commit' THEN RAISE 'a deferred check'; END IF;
-        PERFORM pg_advisory_xact_lock_shared(5); RETURN NULL;
-      END $$;
-      CREATE TRIGGER gate AFTER INSERT ON app.handled FOR EACH ROW WHEN (NEW.seq = 5) EXECUTE FUNCTION app.check_row();
-      CREATE CONSTRAINT TRIGGER at_commit AFTER INSERT ON app.handled INITIALLY DEFERRED
-      FOR EACH ROW WHEN (NEW.body LIKE '%deferred%') EXECUTE FUNCTION app.check_row()\
-      """;
-
   abstract List<Adapter> adapters();
-
-  private final List<Handler> workers = new ArrayList<>();
-  private ApplicationNode node;
-  private Client consumer;
-  private Connection owner;
-  private int tests;
-
-  /** The test's subscription, which also starts its flows' IDs. */
-  private String name = "";
-
-  @BeforeAll
-  void startNode(@TempDir Path folder) throws IOException, SQLException {
-    node = new ApplicationNode(folder);
-    consumer = node.app.consumer();
-    owner = DriverManager.getConnection(node.server.url());
-    sql(TRIGGERS);
-  }
-
-  @AfterAll
-  void stopNode() throws SQLException {
-    owner.close();
-    node.close();
-  }
-
-  @BeforeEach
-  void subscribe() {
-    name = "test" + ++tests;
-    assertThat(
-            consumer
-                .put("/subscriptions/" + name, "{\"kinds\":[\"job.*\"],\"from\":\"now\"}")
-                .status())
-        .isEqualTo(201);
-  }
-
-  @AfterEach
-  void unsubscribe() throws SQLException {
-    workers.forEach(Handler::close);
-    workers.clear();
-    sql("SELECT pg_advisory_unlock_all()");
-    consumer.send("DELETE", "/subscriptions/" + name, Optional.of("{\"force\":true}"));
-  }
 
   @ParameterizedTest
   @MethodSource("adapters")
@@ -180,9 +115,7 @@ abstract class WorkerContract {
   void failureInOneSourceLeavesTheSameFlowOfAnotherAlone(Adapter adapter) throws SQLException {
     append("A", "noted", 3);
     for (var kind : List.of("noted", "poisoned", "noted")) {
-      var path = "/flows/%sA/advance?event_id=new".formatted(name);
-      assertThat(node.other.producer().post(path, "{\"kind\":\"job." + kind + "\"}").status())
-          .isEqualTo(201);
+      appendAtOther(node, name + "A", kind);
     }
     awaitLag(6);
     start(adapter, "");
@@ -323,20 +256,17 @@ abstract class WorkerContract {
     return true;
   }
 
-  private String progress(String flow) {
-    return consumer.get("/projection/%s%s?source=app".formatted(name, flow)).body().toString();
-  }
-
   /** Each of the four loops gets a handler that never returns, in a statement or outside one. */
   @ParameterizedTest
   @MethodSource("adapters")
   void handlersThatExceedTheirTimeLimitFailWhileOtherFlowsGoOn(Adapter adapter)
       throws SQLException {
-    var flows = List.of("A", "B", "C", "D");
+    var flows = List.of("hanging", "sleeping");
     for (var flow : flows) {
-      append(flow, flow.compareTo("C") < 0 ? "hanging" : "sleeping", 1);
+      append(flow, flow, 1);
+      appendAtOther(node, name + flow, flow);
     }
-    awaitLag(flows.size());
+    awaitLag(2 * flows.size());
     var worker = start(adapter, "limited");
     await().until(() -> consumer.get("/subscriptions/" + name).body().has("running"));
     append("other", "noted", 3);
@@ -349,7 +279,9 @@ abstract class WorkerContract {
     await().untilAsserted(() -> assertThat(handled("app", "other")).isEqualTo(seqs(3)));
     awaitLag(0);
     for (var flow : flows) {
-      assertThat(handled("app", flow)).as(flow).isEqualTo(seqs(1));
+      assertThat(List.of(handled("app", flow), handled("other", flow)))
+          .as(flow)
+          .containsOnly(seqs(1));
     }
     worker.requireAlive();
   }
@@ -357,15 +289,16 @@ abstract class WorkerContract {
   /**
    * The restore takes back the rows and the progress of seqs 4 to 6, which the source still has.
    */
-  @Test
-  void runningWorkersHandleAgainExactlyWhatARestoreHasTakenBack(@TempDir Path folder)
+  @ParameterizedTest
+  @ValueSource(strings = {"", "tenants"})
+  void runningWorkersHandleAgainExactlyWhatARestoreHasTakenBack(String mode, @TempDir Path folder)
       throws IOException {
     var names = IntStream.range(0, adapters().size()).mapToObj(i -> "restored" + i).toList();
     try (var own = new ApplicationNode(folder)) {
       for (int i = 0; i < names.size(); i++) {
         var created = own.app.consumer().put("/subscriptions/" + names.get(i), "{}");
         assertThat(created.status()).isEqualTo(201);
-        workers.add(new Handler(adapters().get(i).command(), own.appUrl, names.get(i), 0, ""));
+        workers.add(new Handler(adapters().get(i).command(), own.appUrl, names.get(i), 0, mode));
       }
       appendAtOtherUpTo(3, own, names);
       own.backUp();
@@ -373,20 +306,6 @@ abstract class WorkerContract {
       own.restore();
       appendAtOtherUpTo(9, own, names);
     }
-  }
-
-  void assertThatCommandsShowTheRunningHandler(Path folder) throws SQLException {
-    startAndHoldAtSeq5(adapters().getFirst());
-    var script =
-        """
-        "$CHECKOUT/inorder" subscriptions show %1$s --consumer %2$s
-        "$CHECKOUT/inorder" explain %1$sA --consumer %2$s --producer %3$s
-        """
-            .formatted(name, consumer.url(), node.app.producer().url());
-
-    assertThat(Packages.run(folder, script, Map.of()))
-        .containsPattern("(?i)running flow.*\\n%sA +\\d +1 +app".formatted(name))
-        .containsPattern("A worker is handling seq \\d now, on attempt 1");
   }
 
   /** It takes a minute, which is the time to the worker's first renewal. */
@@ -409,9 +328,7 @@ abstract class WorkerContract {
 
   private void appendAtOtherUpTo(int last, ApplicationNode own, List<String> subscriptions) {
     for (int i = 0; i < 3; i++) {
-      var reply =
-          own.other.producer().post("/flows/A/advance?event_id=new", "{\"kind\":\"job.noted\"}");
-      assertThat(reply.status()).isEqualTo(201);
+      appendAtOther(own, "A", "noted");
     }
     for (var subscription : subscriptions) {
       var rows =
@@ -426,54 +343,5 @@ abstract class WorkerContract {
   private String key(int seq, String eventId, String purpose) {
     return new ReceivedEvent("app", name + "A", seq, eventId, "job.any", 1, "{}")
         .idempotencyKey(purpose);
-  }
-
-  private Handler start(Adapter adapter, String mode) {
-    workers.add(new Handler(adapter.command(), node.appUrl, name, 0, mode));
-    return workers.getLast();
-  }
-
-  private Handler startAndHoldAtSeq5(Adapter adapter) throws SQLException {
-    sql("SELECT pg_advisory_lock(5)");
-    append("A", "noted", 10);
-    awaitLag(10);
-    var worker = start(adapter, "");
-    await().until(() -> !sql("SELECT 1 FROM pg_locks WHERE objid = 5 AND NOT granted").isEmpty());
-    return worker;
-  }
-
-  private void openGate() throws SQLException {
-    sql("SELECT pg_advisory_unlock(5)");
-  }
-
-  private void append(String flow, String event, int count) throws SQLException {
-    sql(
-        "SELECT outbox.append(?, ?) FROM generate_series(1, ?)",
-        name + flow,
-        "job." + event,
-        count);
-  }
-
-  private void awaitLag(int events) {
-    await()
-        .until(
-            () -> consumer.get("/subscriptions/" + name).body().path("lag").asInt(-1),
-            lag -> lag == events);
-  }
-
-  /** The seqs in the order in which the handler wrote them. */
-  private List<String> handled(String source, String flow) throws SQLException {
-    return sql(
-        "SELECT seq FROM app.handled WHERE source = ? AND flow_id = ? ORDER BY position",
-        source,
-        name + flow);
-  }
-
-  private static List<String> seqs(int last) {
-    return IntStream.rangeClosed(1, last).mapToObj(Integer::toString).toList();
-  }
-
-  private List<String> sql(String statement, Object... arguments) throws SQLException {
-    return Jdbc.run(owner, statement, arguments);
   }
 }
